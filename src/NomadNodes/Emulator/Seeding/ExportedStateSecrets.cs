@@ -57,7 +57,7 @@ internal static class ExportedStateSecrets
         };
     }
 
-    /// <summary>Warns of the variables and tokens that are of no use after the document is loaded, because it lacks their secrets.</summary>
+    /// <summary>Warns of the variables and tokens that will be of no use, because the document lacks their secrets.</summary>
     /// <param name="document">An exported state or a seed.</param>
     /// <param name="known">The state from which an exported one takes missing secrets, or null.</param>
     /// <param name="errors">Receives the warnings.</param>
@@ -87,8 +87,11 @@ internal static class ExportedStateSecrets
         }
     }
 
-    private static string Describe(string first, int count) =>
-        $"'{PrintableText.Escape(first)}'" + (count > 1 ? $" and {count - 1} more" : "");
+    private static string Describe(string first, int count)
+    {
+        var name = first.Length > 0 ? $"'{PrintableText.Escape(first)}'" : "an entry without a name";
+        return count > 1 ? $"{name} and {count - 1} more" : name;
+    }
 
     private static StateAcl Without(StateAcl acl) => acl with
     {

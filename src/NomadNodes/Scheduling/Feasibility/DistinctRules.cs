@@ -65,7 +65,7 @@ internal sealed class DistinctRules
         return null;
     }
 
-    /// <summary>Gets whether a live allocation can stay on its node. The counts include it, so they can have reached their limits.</summary>
+    /// <summary>Gets whether a live allocation can stay on its node. The counts include it, so they can be at their limits.</summary>
     internal bool LetStay(Node node) =>
         !(_jobHosts && _presence.OnNode(node.ID) > 1)
         && !(_groupHosts && _presence.OnNode(node.ID, _group) > 1)

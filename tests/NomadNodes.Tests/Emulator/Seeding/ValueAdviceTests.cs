@@ -45,7 +45,12 @@ public sealed class ValueAdviceTests : ServerTest
         var tokens = (await Server.SendOkAsync("GET", State)).GetProperty("ACL").GetProperty("Tokens").EnumerateArray();
         Assert.Equal([3600, 3_600_000_000_000], tokens.Select(token => token.GetProperty("ExpirationTTL").GetInt64()).Order());
         Assert.Equal(
-            ["ACL.Tokens[1].ExpirationTTL: is only 3.6µs, because a number counts nanoseconds. For seconds, use \"3600s\"."], warnings);
+            [
+                "ACL.Tokens[1].ExpirationTTL: is only 3.6µs, because a number counts nanoseconds. For seconds, use \"3600s\".",
+                "ACL.Tokens: the document has no secret for an entry without a name and 1 more, so new secrets are generated. "
+                    + "Set SecretID to choose one.",
+            ],
+            warnings);
     }
 
     [Theory]
