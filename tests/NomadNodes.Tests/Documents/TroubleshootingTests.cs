@@ -28,6 +28,22 @@ public sealed partial class TroubleshootingTests
         var source = string.Concat(
             projects.SelectMany(project => Directory.GetFiles(Repository.PathOf("src", project), "*.cs", SearchOption.AllDirectories))
                 .Select(File.ReadAllText));
+
+        AssertQuotesAreIn(source, table);
+    }
+
+    [Fact]
+    public void QuotedMessagesOfTheFixtures_AreInTheirSource()
+    {
+        var plugin = Directory.GetFiles(Repository.PathOf("fixtures", "python", "pytest_nomadnodes"), "*.py");
+        var package = Directory.GetFiles(Repository.PathOf("fixtures", "go", "nomadtest"), "*.go");
+        var source = string.Concat(plugin.Concat(package).Select(File.ReadAllText));
+
+        AssertQuotesAreIn(source, "| the fixture says | cause | what to do |");
+    }
+
+    private static void AssertQuotesAreIn(string source, string table)
+    {
         var quoted = ManualTable.RowsOf(Page, table)
             .SelectMany(cells => Code().Matches(cells[0]))
             .SelectMany(code => code.Groups[1].Value.Split('…', StringSplitOptions.TrimEntries))
