@@ -138,12 +138,12 @@ internal static partial class AgentCommand
 
               Starts a server with the flags and configuration files of `nomad agent`. It runs until it receives a signal.
 
-                -dev               keep the data in memory, and run one client node
-                -config PATH       read a file or directory in Nomad's HCL or JSON; may be repeated
-                -ready-file PATH   write the server's address to this file when it is ready
-                --Key value        a setting of NomadNodes, such as --Http:Port 0; overrides flags and files
+                -dev               Keep the state in memory, and run one client node
+                -config PATH       Read a configuration file or directory in Nomad's HCL or JSON. You can repeat this flag
+                -ready-file PATH   Write the server's address to this file when the server is ready
+                --Key value        Change a setting of NomadNodes, such as --Http:Port 0. Settings override flags and files
 
-              All flags of Nomad's agent are accepted. Those that concern other servers or real workloads have no effect:
+              The command accepts all flags of `nomad agent`. Flags for other servers or real workloads have no effect:
 
                 -{string.Join(" -", AgentFlags.Names)}
             """);

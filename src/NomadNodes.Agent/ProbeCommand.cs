@@ -31,9 +31,9 @@ internal static class ProbeCommand
         // The names of settings are not options of the parser, because it would split them at the colon.
         var target = new Argument<string[]>("URL | --Key value")
         {
-            Description = "The URL to request, or settings of the server such as --Http:Port 4700. Environment variables are read, too",
+            Description = "The URL to request, or the server's settings, such as --Http:Port 4700. Environment variables also apply",
         };
-        var command = new Command(Name, "Checks that a server responds. The exit code is 0 for a 2xx response, or else 1.") { target };
+        var command = new Command(Name, "Checks a server's health. The exit code is 0 for a 2xx response, and 1 otherwise.") { target };
         command.SetAction((parsed, _) =>
         {
             var words = parsed.GetValue(target) ?? [];

@@ -19,30 +19,30 @@ internal static class ProgramTexts
     private static readonly string Usage = $"""
         NomadNodes {ProductVersion.Text}, a server that responds like Nomad v{NomadVersion.Text}
 
-        Usage: nomadnodes [--Key value]...        start a server; --Http:Port 4700 sets the port, for example
-               nomadnodes agent [flags]           start it as `nomad agent`, with Nomad's flags (nomadnodes agent -help)
-               nomadnodes exec -- COMMAND...      run a command with a server of its own, and print the mistakes of its requests
+        Usage: nomadnodes [--Key value]...        Start a server with these settings, such as --Http:Port 4700
+               nomadnodes agent [flags]           Start a server with the flags and configuration files of `nomad agent`
+               nomadnodes exec -- COMMAND...      Run a command against a temporary server, and print warnings about its requests
                nomadnodes exec --sweep -- COMMAND...
-                                                  run it again for each failure at each of its first requests
+                                                  Repeat the command, and inject one failure into each run
                nomadnodes exec --script -- COMMAND...
-                                                  judge a script by what it does to the cluster, also with --sweep
-               nomadnodes probe [URL]             check that a server responds: exit code 0
-               nomadnodes export --from URL       save the nodes, node pools and jobs of a cluster as a seed
+                                                  Run a script without assertions, and check the cluster afterwards
+               nomadnodes probe [URL]             Check the health of a server. The exit code is 0 if it is healthy
+               nomadnodes export --from URL       Save the nodes, node pools and jobs of a real cluster as a seed file
                nomadnodes rehearse --seed FILE --drain FILTER
-                                                  show what draining nodes would do to the jobs of a saved cluster
-               nomadnodes version                 print the version of Nomad that the server responds like
-               nomadnodes --version               print the same, and the version of NomadNodes
-               nomadnodes help [COMMAND]          print this text, or the options of a command
+                                                  Show how draining nodes would affect the jobs of a saved cluster
+               nomadnodes version                 Print the emulated version of Nomad
+               nomadnodes --version               Print the versions of Nomad and NomadNodes
+               nomadnodes help [COMMAND]          Print this help, or the options of a command
 
-        The usual settings, with their defaults:
-          --Http:Port 4646          the port; 0 takes a free one
-          --Data:Directory data     the folder that a server writes its state to; --Data:Directory= keeps it in memory
-          --Seed demo               the first state: demo, empty, or a file
-          --Clock:Mode real         real, scaled, or manual for a clock that only a test moves
-          --Acl:Enabled false       true requires ACL tokens
-          --NomadVersion 2.0        the version of Nomad that nodes and node pools follow
+        Common settings and their defaults:
+          --Http:Port 4646          The port to listen on. Use 0 for a free port
+          --Data:Directory data     The directory that stores the state. Use --Data:Directory= to keep the state in memory
+          --Seed demo               The initial state of the cluster: demo, empty, or the path of a seed file
+          --Clock:Mode real         The cluster's clock: real, scaled or manual. A manual clock moves only when a test advances it
+          --Acl:Enabled false       Whether requests need an ACL token
+          --NomadVersion 2.0        The version of Nomad to emulate for nodes and node pools
 
-        A running server has the manual, with all settings, at http://127.0.0.1:4646/_emulator/docs
+        The manual lists all settings. A running server serves it at http://127.0.0.1:4646/_emulator/docs
 
         """;
 

@@ -8,11 +8,11 @@ namespace NomadNodes.Cli.Exec;
 internal sealed class ClutterFlags
 {
     private readonly Option<string> _pool = CommandLine.Text(
-        ClutterOption.Name, "POOL", "Make this node pool of the seed as untidy as a real one");
+        ClutterOption.Name, "POOL", "Add clutter, such as dead nodes and a system job, to this node pool of the seed");
     private readonly Option<string> _kinds = CommandLine.Text(
-        "--clutter-kinds", "KIND,…", "The kinds of clutter (default: all but other-namespace and purged-node)");
+        "--clutter-kinds", "KIND,…", "Add only these kinds of clutter (default: all except other-namespace and purged-node)");
     private readonly Option<string> _like = CommandLine.Text(
-        "--clutter-like", "ID", "Give the nodes of clutter the class, datacenter and metadata of this node");
+        "--clutter-like", "ID", "Copy the class, datacenter and metadata of this node to the nodes that --clutter adds");
 
     public void AddTo(Command command) => Array.ForEach<Option>([_pool, _kinds, _like], command.Add);
 

@@ -18,11 +18,16 @@ internal static class ExecCommand
     private const string Usage = "nomadnodes exec [options] [--Key value]... -- COMMAND...";
 
     private const string About = """
-        Starts a server in memory on a free port, and runs the command after -- with NOMAD_ADDR (and NOMAD_TOKEN, if ACLs are enabled).
-        Prints the warnings and hints of the run, and ends with the command's exit code. Example: nomadnodes exec --Seed empty -- pytest
-        With --sweep, it runs the command again for each failure at each of its first requests, and reports the runs that fail.
-        A swept command gets no standard input.
-        With --script, the command is no test: time passes while it waits, and the verdict is what it has done to the cluster.
+        Starts an in-memory server on a free port, and runs the command that follows --.
+        The command gets the server's address in NOMAD_ADDR, and a token in NOMAD_TOKEN if ACLs are enabled.
+        When the command exits, NomadNodes prints warnings and hints about its requests, and returns its exit code.
+        Example: nomadnodes exec --Seed empty -- pytest
+
+        Use --sweep to test error handling. NomadNodes repeats the command, injects one failure into each run,
+        and reports the runs that fail. In a sweep, the command gets no standard input.
+
+        Use --script for a command without assertions. NomadNodes advances the clock while the command waits,
+        and checks the cluster afterwards.
         """;
 
     // The environment can describe a permanent server, as that of the container image does. Only the command line overrides the values.
@@ -35,13 +40,13 @@ internal static class ExecCommand
     {
         var end = Array.IndexOf(args, "--");
         var (own, words) = end < 0 ? (args, []) : (args[..end], args[(end + 1)..]);
-        var script = CommandLine.Switch("--script", "Move the clock for a script, and judge it by what it does to the cluster");
+        var script = CommandLine.Switch("--script", "Advance the clock while the command waits, and then check the cluster");
         var clutter = new ClutterFlags();
-        var strict = CommandLine.Switch("--strict", "End with the exit code 1 if the command succeeds, but there is a warning");
-        var strictHints = CommandLine.Switch("--strict-hints", "The same for a warning or a hint");
-        var allow = new Option<string[]>("--allow") { HelpName = "KIND,…", Description = "Leave out warnings and hints of these kinds" };
+        var strict = CommandLine.Switch("--strict", "Exit with code 1 if the command succeeds but causes a warning");
+        var strictHints = CommandLine.Switch("--strict-hints", "Exit with code 1 if the command succeeds but causes a warning or a hint");
+        var allow = new Option<string[]>("--allow") { HelpName = "KIND,…", Description = "Ignore warnings and hints of these kinds" };
         // The names of settings are not options of the parser, because it would split them at the colon.
-        var settings = new Argument<string[]>("--Key value... -- COMMAND") { Description = "Settings of the server, and the command" };
+        var settings = new Argument<string[]>("--Key value... -- COMMAND") { Description = "The server's settings, and the command" };
         var sweep = new SweepFlags();
         var command = new Command(Name, About) { script, strict, strictHints, allow, settings };
         clutter.AddTo(command);

@@ -17,19 +17,24 @@ internal sealed class SweepFlags
 
     private static readonly TimeSpan LongestRun = TimeSpan.FromHours(24);
 
-    private readonly Option<bool> _sweep = CommandLine.Switch("--sweep", "Run the command once for each failure at each point");
-    private readonly Option<string> _only = CommandLine.Text(OnlyName, "NAME", "Make only this run of a sweep");
+    private readonly Option<bool> _sweep = CommandLine.Switch("--sweep", "Repeat the command, and inject one failure into each run");
+    private readonly Option<string> _only = CommandLine.Text(
+        OnlyName, "NAME", "Repeat only the sweep run with this name, and show the command's output");
     private readonly Option<string> _failures = CommandLine.Text(
         "--failures",
         "NAME,…",
-        "The failures of a sweep (default: error,errors,lost,slow,election,no-quorum,lag). For event streams: default,cut,closed,gap");
+        "Inject these failures (default: error,errors,lost,slow,election,no-quorum,lag). "
+            + "To also break event streams, use default,cut,closed,gap");
     private readonly Option<string> _depth = CommandLine.Text(
-        "--depth", "N", "The points of each shape in a sweep (default: two writes, and one read or watch)");
+        "--depth", "N", "Inject failures into the first N requests of each method and route (default: two writes, and one read or watch)");
     private readonly Option<string> _timeout = CommandLine.Text(
-        "--run-timeout", "DURATION", "The real time after which a run of a sweep hangs (default: 2m and ten times the clean run)");
-    private readonly Option<bool> _requireAll = CommandLine.Switch(RequireAllName, "Fail a sweep if a run was not reached or not tested");
+        "--run-timeout",
+        "DURATION",
+        "Fail a sweep run after this much real time (default: 2m plus ten times the duration of the run without a failure)");
+    private readonly Option<bool> _requireAll = CommandLine.Switch(
+        RequireAllName, "Fail the sweep if the result of a run is \"not reached\" or \"not tested\"");
     private readonly Option<bool> _realTime = CommandLine.Switch(
-        RealTimeName, "Let the failures of a sweep take real time, which tests real timeouts and retries");
+        RealTimeName, "Let injected failures last in real time, to test timeouts and retries that do not use the cluster's clock");
 
     public static string CrashError(string place) =>
         $"{place}: a crash needs NomadSweep in .NET, because exec does not know the process of the service.";

@@ -7,26 +7,26 @@ namespace NomadNodes.Cli.Export;
 internal sealed class ExportCommandLine : Command
 {
     private const string About = """
-        Saves the nodes, node pools, namespaces and jobs of a cluster as a seed.
-        Start a server with it: nomadnodes --Seed FILE
+        Saves the nodes, node pools, namespaces and jobs of a real cluster as a seed file.
+        To start a server from that file, run: nomadnodes --Seed FILE
 
-        These variables work as with the nomad command: NOMAD_CACERT, NOMAD_CAPATH,
-        NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME, NOMAD_SKIP_VERIFY,
-        NOMAD_HTTP_AUTH, HTTP_PROXY, HTTPS_PROXY and NO_PROXY.
+        These environment variables work as they do for the nomad command:
+        NOMAD_CACERT, NOMAD_CAPATH, NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME,
+        NOMAD_SKIP_VERIFY, NOMAD_HTTP_AUTH, HTTP_PROXY, HTTPS_PROXY and NO_PROXY.
         """;
 
     private readonly Option<string> _from =
-        CommandLine.Text("--from", "URL", "The cluster's address, such as http://nomad.example:4646 (or NOMAD_ADDR)");
+        CommandLine.Text("--from", "URL", "The cluster's address, such as http://nomad.example:4646 (default: NOMAD_ADDR)");
     private readonly Option<string> _token =
-        CommandLine.Text("--token", "SECRET", "An ACL token that can read nodes, node pools and namespaces (or NOMAD_TOKEN)");
+        CommandLine.Text("--token", "SECRET", "An ACL token that can read nodes, node pools and namespaces (default: NOMAD_TOKEN)");
     private readonly Option<string> _region =
-        CommandLine.Text("--region", "NAME", "A region other than that of the server (or NOMAD_REGION)");
+        CommandLine.Text("--region", "NAME", "The region to read (default: NOMAD_REGION, or else the server's region)");
     private readonly Option<string> _output = CommandLine.Text("--output", "FILE", "Write to this file instead of standard output");
     private readonly Option<bool> _allocations =
-        CommandLine.Switch("--allocations", "Include the allocations; without them, the scheduler places the jobs again");
+        CommandLine.Switch("--allocations", "Include allocations. Without them, the scheduler places the jobs again");
     private readonly Option<bool> _nodesOnly = CommandLine.Switch("--nodes-only", "Include only nodes and node pools");
     private readonly Option<bool> _keepValues =
-        CommandLine.Switch("--keep-values", "Keep values of jobs that can be secret: environment variables, templates, credentials");
+        CommandLine.Switch("--keep-values", "Do not redact the environment variables, templates and credentials of jobs");
 
     public ExportCommandLine()
         : base(ExportCommand.Name, About)

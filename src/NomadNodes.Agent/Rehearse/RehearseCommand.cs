@@ -17,8 +17,8 @@ internal static class RehearseCommand
     private const int Unplaced = 2;
 
     private const string About = """
-        Shows what draining nodes would do to the jobs of a saved cluster.
-        The exit code is 0 if every allocation found a place, 2 if not, and 1 if there is no report.
+        Shows how draining nodes would affect the jobs of a saved cluster.
+        The exit code is 0 if all allocations are placed again, 2 if some are not, and 1 if an error prevents the report.
         """;
 
     public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error);
@@ -28,11 +28,11 @@ internal static class RehearseCommand
     /// <param name="errors">Receives the error if there is no report.</param>
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
     {
-        var seed = CommandLine.Text("--seed", "FILE", "A seed file, such as the output of nomadnodes export, or demo", isRequired: true);
+        var seed = CommandLine.Text("--seed", "FILE", "The cluster to load: demo, or a seed file from nomadnodes export", isRequired: true);
         var drain = CommandLine.Text("--drain", "FILTER", "The nodes to drain, such as 'NodeClass == \"old\"'", isRequired: true);
-        var deadline = CommandLine.Text("--deadline", "DURATION", "The deadline of the drains; 1h by default");
-        var ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running");
-        var json = CommandLine.Switch("--json", "Print the whole report as JSON");
+        var deadline = CommandLine.Text("--deadline", "DURATION", "The deadline of each drain (default: 1h)");
+        var ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running on the drained nodes");
+        var json = CommandLine.Switch("--json", "Print the full report as JSON");
         var command = new Command(Name, About) { seed, drain, deadline, ignoreSystem, json };
         command.SetAction(async (parsed, _) =>
         {

@@ -24,7 +24,7 @@ public sealed partial class HelpTests
     [Theory]
     [InlineData("exec", "--require-all")]
     [InlineData("agent", "Usage: nomadnodes agent")]
-    [InlineData("unknown", "The usual settings")]
+    [InlineData("unknown", "Common settings")]
     public async Task HelpOfACommand_HasItsOptions(string command, string expected)
     {
         using var directory = new AgentDirectory();
