@@ -1,5 +1,5 @@
 #!/bin/sh
-# Drains the node of this machine before the machine ends.
+# Drains the node of this machine before the machine is terminated.
 set -eu
 api() { path=$1; shift; curl -fsS --max-time 30 "${NOMAD_ADDR:-http://127.0.0.1:4646}/v1/$path" "$@"; }
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands in for a cloud: runs a hook at the address of a node, and ends the machine if the hook succeeds.
+# Stands in for a cloud: runs a hook at the address of a node, and terminates the machine if the hook succeeds.
 # usage: retire.sh NODE-NAME COMMAND...
 set -eu
 name=$1; shift

@@ -4,13 +4,13 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Saves the files of docs/test-a-script.md, and runs its commands.</summary>
+/// <summary>Saves the files of docs/test-a-script.md and docs/sweep-reference.md, and runs their commands.</summary>
 [Trait("Suite", "Full")]
 public sealed class ScriptGuideTests : IDisposable
 {
     private const string WholeSweep = "--sweep --require-all";
 
-    private static readonly List<GuideRun> Runs = Guide.RunsOf("test-a-script.md");
+    private static readonly List<GuideRun> Runs = ReadRuns();
     private static readonly GuideRun Hook = Runs.Single(run => run.Command.Contains("hook.sh", StringComparison.Ordinal));
 
     private readonly AgentDirectory _directory = new();
@@ -21,7 +21,7 @@ public sealed class ScriptGuideTests : IDisposable
     public async Task Sweep_FindsTheBug_AndPassesAfterTheFix()
     {
         var runs = Runs.FindAll(run => run != Hook);
-        Assert.Equal([false, true, false, false], runs.Select(run => run.Failure is not null));
+        Assert.Equal([false, false, true, false, false], runs.Select(run => run.Failure is not null));
         foreach (var run in runs)
         {
             await FollowAsync(FullSuite.IsOn ? run : Only("GET /v1/node/:id#1:error", run));
@@ -49,6 +49,15 @@ public sealed class ScriptGuideTests : IDisposable
         Assert.Equal(5, Runs[^1].Files.Count);
         Assert.All(Runs[^1].Files, file =>
             Assert.Equal(file.Value, File.ReadAllText(Repository.PathOf("samples", "shell", file.Key)).ReplaceLineEndings("\n")));
+    }
+
+    /// <summary>The examples of the reference use the finished files of the guide.</summary>
+    private static List<GuideRun> ReadRuns()
+    {
+        var guide = Guide.RunsOf("test-a-script.md");
+        var reference = Guide.RunsOf("sweep-reference.md")
+            .Select(run => run with { Files = guide[^1].Files.Concat(run.Files).ToDictionary() });
+        return [.. guide, .. reference];
     }
 
     private static GuideRun Only(string name, GuideRun run) =>
