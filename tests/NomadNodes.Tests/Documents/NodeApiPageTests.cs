@@ -5,18 +5,18 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>docs/node-api.md has the members and the refusals that the demo cluster returns.</summary>
+/// <summary>docs/node-api.md has the fields and the errors that the demo cluster returns.</summary>
 public sealed class NodeApiPageTests
 {
     private const string Page = "node-api.md";
     private const string Node = "f7476465-4d6e-c0de-26d0-e383c49be941";
 
     [Fact]
-    public async Task ExampleOfEachRefusal_GetsItsStatusAndText()
+    public async Task ExampleOfEachError_GetsItsStatusAndMessage()
     {
         await using var server = await StartDemoAsync();
         await server.SendOkAsync("PUT", $"/v1/node/{Node}/drain", """{"DrainSpec": {}}""");
-        var rows = ManualTable.RowsOf(Page, "| refused | example | status | the text contains |").ToList();
+        var rows = ManualTable.RowsOf(Page, "| error | example | status | the message contains |").ToList();
 
         Assert.NotEmpty(rows);
         foreach (var cells in rows)
@@ -30,20 +30,20 @@ public sealed class NodeApiPageTests
     }
 
     [Fact]
-    public async Task Tables_HaveEachMemberOfNodesAndPools()
+    public async Task Tables_HaveEachFieldOfNodesAndPools()
     {
         await using var server = await StartDemoAsync();
-        var ofNodes = ManualTable.RowsOf(Page, "| member of a node | in lists | value |").ToList();
+        var ofNodes = ManualTable.RowsOf(Page, "| field of a node | in lists | value |").ToList();
 
-        AssertMembers(await server.ReadNodeAsync(Node), ofNodes.Where(cells => cells[1] != "only there"));
-        AssertMembers((await server.SendOkAsync("GET", "/v1/nodes"))[0], ofNodes.Where(cells => cells[1] != "no"));
-        AssertMembers(await server.SendOkAsync("GET", "/v1/node/pool/gpu"), ManualTable.RowsOf(Page, "| member of a pool | value |"));
+        AssertFields(await server.ReadNodeAsync(Node), ofNodes.Where(cells => cells[1] != "only in lists"));
+        AssertFields((await server.SendOkAsync("GET", "/v1/nodes"))[0], ofNodes.Where(cells => cells[1] != "no"));
+        AssertFields(await server.SendOkAsync("GET", "/v1/node/pool/gpu"), ManualTable.RowsOf(Page, "| field of a pool | value |"));
     }
 
     private static Task<TestServer> StartDemoAsync() =>
         TestServer.StartAsync(settings => settings with { Seed = "demo", Clock = new() { Mode = ClockMode.Manual } });
 
-    private static void AssertMembers(JsonElement response, IEnumerable<string[]> rows) => Assert.Equal(
+    private static void AssertFields(JsonElement response, IEnumerable<string[]> rows) => Assert.Equal(
         response.EnumerateObject().Select(member => member.Name).Order(StringComparer.Ordinal),
         rows.SelectMany(cells => cells[0].Split(", ")).Select(name => name.Trim('`')).Order(StringComparer.Ordinal));
 }

@@ -19,9 +19,13 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
                     .Order(StringComparer.Ordinal))
             .Select(name => Parse(name, File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n")))];
 
-    /// <summary>Gets the commands that call the server. One with <c>exec</c> has its own, and its guide has a test.</summary>
+    /// <summary>
+    /// Gets the commands that call the page's server. A command with <c>exec</c> or HTTPS needs another server, and has a separate test.
+    /// </summary>
     internal IEnumerable<CommandBlock> Calls => Blocks.Where(block =>
-        block.Text.Contains("curl ", StringComparison.Ordinal) && !block.Text.Contains("nomadnodes exec ", StringComparison.Ordinal));
+        block.Text.Contains("curl ", StringComparison.Ordinal)
+        && !block.Text.Contains("nomadnodes exec ", StringComparison.Ordinal)
+        && !block.Text.Contains("https://localhost", StringComparison.Ordinal));
 
     /// <summary>A page that ends with a reset can be followed again, with the same results.</summary>
     internal bool CanBeRepeated => Calls.LastOrDefault()?.Text.Contains("/_emulator/reset", StringComparison.Ordinal) == true;
