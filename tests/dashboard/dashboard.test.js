@@ -170,17 +170,17 @@ withPage("a state is saved, restored, reset, downloaded and uploaded", async (pa
   await main(page).getByRole("link", { name: "suite-1" }).waitFor();
 });
 
-withPage("the header saves the state, returns to it, and lets the clock run", async (page, server) => {
-  await page.getByRole("button", { name: "Save", exact: true }).click();
+withPage("the header saves the state, restores it, and lets the clock run", async (page, server) => {
+  await click(page, "Save snapshot");
   await page.locator("nn-state").getByText("snapshot-1").waitFor({ state: "attached" });
-  const returnTo = async state => {
-    await click(page, "Return to…");
+  const restore = async state => {
+    await click(page.locator("nn-restore"), "Restore…");
     await page.getByRole("dialog").getByRole("combobox").selectOption(state);
     await submitDialog(page, {}, "Replace the cluster");
   };
-  await returnTo("seed empty");
+  await restore("seed empty");
   await page.getByLabel("Nodes by state").getByText("no nodes").waitFor();
-  await returnTo("snapshot snapshot-1");
+  await restore("snapshot snapshot-1");
   await page.getByLabel("Nodes by state").getByText("ready").waitFor();
   const clock = page.getByRole("group", { name: "Clock of the cluster" });
   await clock.getByRole("button", { name: "Run" }).click();

@@ -91,7 +91,7 @@ withPage("nodes fill the first screen of a phone", async page => {
   assert.ok((await page.locator("nn-grid").first().boundingBox()).y < 250);
   await click(page, "Filters");
   await page.getByRole("group", { name: "Pool" }).getByRole("button", { name: "prod-eng" }).click();
-  for (const name of ["Fleet", "Pools", "History", "Jobs"]) {
+  for (const name of ["Nodes", "Pools", "History", "Jobs"]) {
     await tab(page, name);
     await page.locator("nav [aria-current]").getByText(name).waitFor();
     assert.ok(await page.locator("html").evaluate(root => root.scrollWidth <= root.clientWidth), name);

@@ -4,7 +4,7 @@ import { click, main, runWeb, submitDialog, tab, web, withPage } from "./steps.j
 withPage("keys on the way through the page replace nothing", async (page, server) => {
   const { Index } = await server.send("GET", "/_emulator");
   const nodes = await server.send("GET", "/v1/nodes");
-  await page.getByRole("button", { name: "Return to…" }).focus();
+  await page.locator("nn-restore").getByRole("button", { name: "Restore…" }).focus();
   for (const key of ["ArrowDown", "Enter", "ArrowDown", "ArrowDown"]) await page.keyboard.press(key);
   await page.getByRole("dialog").getByText(`Replaces everything in the cluster: ${nodes.length} nodes`).waitFor();
   await page.keyboard.press("Escape");

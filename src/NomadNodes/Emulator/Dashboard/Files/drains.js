@@ -48,7 +48,7 @@ customElements.define("nn-drains", class extends HTMLElement {
 
   #show() {
     render(this, model.drains.length === 0
-      ? html`<div class="empty"><b>No node is draining</b><p>Select nodes in the <a href="#fleet">fleet</a> and choose “Drain”.</p></div>`
+      ? html`<div class="empty"><b>No node is draining</b><p>Select nodes in the panel <a href="#fleet">Nodes</a> and choose “Drain”.</p></div>`
       : html`
         <div class="toolbar"><h2>${plural(model.drains.length, "node")} draining</h2>
           <button class="primary" data-do="advance" title="Advance the clock from event to event" ${this.#isAdvancing && html`disabled`}>${this.#isAdvancing ? "Advancing…" : "Advance until done"}</button>

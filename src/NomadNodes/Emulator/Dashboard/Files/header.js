@@ -90,7 +90,7 @@ customElements.define("nn-header", class extends HTMLElement {
 });
 
 const panels = /** @type {Record<string, {text: string, count?: () => number}>} */ ({
-  fleet: { text: "Fleet" },
+  fleet: { text: "Nodes" },
   pools: { text: "Pools", count: () => model.pools.length },
   drains: { text: "Drains", count: () => model.drains.length },
   jobs: { text: "Jobs", count: () => model.jobs.size },

@@ -1,5 +1,5 @@
 // @ts-check
-// <nn-restore>: saves the cluster's state with one press, and returns to a saved one or to a seed.
+// <nn-restore>: saves the cluster's state with one press, and restores a snapshot or a seed.
 import { act, json } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
@@ -46,7 +46,7 @@ export const restore = name => confirm(`Restore ${name}`, lossText(), "Restore",
 /** @param {string} seed */
 export const reset = seed => confirm(`Reset to ${seed}`, `${lossText()} ${resetText}`, "Reset", () => sendReset(seed));
 
-const chooseState = () => ask("Return to a snapshot or a seed", html`
+const chooseState = () => ask("Restore a snapshot or a seed", html`
   <label>State <select name="State" required autofocus><option value="">Choose…</option>
     ${model.snapshots.length > 0 && html`<optgroup label="Snapshots">${model.snapshots.map(({ Name }) => html`<option value="snapshot ${Name}">${Name}</option>`)}</optgroup>`}
     <optgroup label="Seeds">${seeds.map(name => html`<option value="seed ${name}">${name}</option>`)}</optgroup></select></label>
@@ -57,7 +57,7 @@ const chooseState = () => ask("Return to a snapshot or a seed", html`
 
 customElements.define("nn-restore", class extends HTMLElement {
   connectedCallback() {
-    this.innerHTML = `<button value="save" title="Save the cluster's state as a snapshot">Save</button><button value="return">Return to…</button>`;
+    this.innerHTML = `<button value="save" title="Save the cluster's state as a snapshot">Save snapshot</button><button value="restore">Restore…</button>`;
     this.addEventListener("click", async ({ target }) => {
       if (target instanceof HTMLButtonElement) await (target.value === "save" ? act("PUT", `/_emulator/snapshots/${newSnapshotName()}`) : chooseState());
     });
