@@ -68,6 +68,12 @@ cp -r "$scratch/DrainTests" "$scratch/CloneTests"
 mv "$scratch/CloneTests/DrainTests.csproj" "$scratch/CloneTests/CloneTests.csproj"
 sed -i 's|<PackageReference Include="NomadNodes.Testing" Version="\*-\*" />|<ProjectReference Include="../clone/src/NomadNodes.Testing/NomadNodes.Testing.csproj" />|' "$scratch/CloneTests/CloneTests.csproj"
 
+# The service and the tests of the guide for ASP.NET Core.
+dotnet new web -o "$scratch/aspnet/Drainer" --no-restore --debug:ephemeral-hive >/dev/null
+dotnet new xunit -o "$scratch/aspnet/Drainer.Tests" --no-restore --debug:ephemeral-hive >/dev/null
+sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing.AspNetCore" Version="*-*" /><ProjectReference Include="../Drainer/Drainer.csproj" /></ItemGroup></Project>|' "$scratch/aspnet/Drainer.Tests/Drainer.Tests.csproj"
+python3 build/package-check/guide.py "$scratch/aspnet" docs/aspnet.md
+
 # The packages go to a cache of their own: the next build has the same version and other contents.
 cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
 dotnet build "$scratch/All.proj" -v quiet -nologo -p:RunAnalyzers=false \
@@ -79,6 +85,7 @@ XDG_DATA_HOME=$scratch/data dotnet build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
 dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" "$scratch/CloneTests/bin/Debug/net10.0/CloneTests.dll" --nologo --parallel
+dotnet test "$scratch/aspnet/Drainer.Tests/bin/Debug/net10.0/Drainer.Tests.dll" --nologo
 [ "$(XDG_DATA_HOME=$scratch/data dotnet run --no-build "$scratch/app.cs")" = "2 allocations are running" ]
 answers "$scratch/clone/src/NomadNodes.Agent/bin/Debug/net10.0/nomadnodes"
 # The command for the systems that have no package.
