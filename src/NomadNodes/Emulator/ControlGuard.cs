@@ -50,7 +50,7 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
         if (status == StatusCodes.Status404NotFound)
         {
             await SendAsync(
-                context, status, "The control API does not have this endpoint. GET /_emulator and /swagger list the endpoints.");
+                context, status, "The control API does not have this endpoint. /_emulator/docs/control-api.md lists all endpoints.");
         }
         else if (status == StatusCodes.Status405MethodNotAllowed)
         {

@@ -5,12 +5,20 @@ namespace NomadNodes.Settings;
 /// <summary>Finds the setting that is most similar to an unknown name.</summary>
 internal static class SettingNames
 {
+    private const string HelpAdvice = "Run 'nomadnodes --help' for the usual settings, and for a link to all of them.";
+
     /// <summary>
-    /// Gets the last part of the error message for an unknown setting: the most similar setting, the settings of the same section, or all
-    /// settings.
+    /// Gets the last part of the error message for an unknown setting: the most similar setting, the settings of the same section, or where
+    /// to look up the settings.
     /// </summary>
     public static string Advice(string name, IEnumerable<string> settings)
     {
+        // Other ASP.NET Core programs take their address from this setting.
+        if (name.Equals("urls", StringComparison.OrdinalIgnoreCase))
+        {
+            return $"Use Http:Port and Http:Address, as in --Http:Port 4700. {HelpAdvice}";
+        }
+
         var known = settings.ToList();
         if (Nearest(name, known) is { } nearest)
         {
@@ -21,7 +29,7 @@ internal static class SettingNames
         }
 
         var inSection = known.FindAll(setting => IsIn(setting, SectionOf(name)));
-        return $"The settings are {string.Join(", ", inSection.Count > 0 ? inSection : known)}.";
+        return inSection.Count > 0 ? $"The settings are {string.Join(", ", inSection)}." : HelpAdvice;
     }
 
     /// <summary>

@@ -125,12 +125,14 @@ public sealed class SettingsBinderTests
     }
 
     [Theory]
-    [InlineData("Nope", "The settings are Acl:Enabled, Agent:Datacenter, ")]
+    [InlineData("Nope", "Run 'nomadnodes --help' for the usual settings")]
+    [InlineData("urls", "Use Http:Port and Http:Address, as in --Http:Port 4700. Run 'nomadnodes --help'")]
+    [InlineData("URLS", "Use Http:Port and Http:Address")]
     [InlineData("Http:Prot", "Did you mean Http:Port?")]
     [InlineData("Port", "Did you mean Http:Port?")]
     [InlineData("HTTP_PORT", "Did you mean Http:Port? In an environment variable, write it as Http__Port.")]
     [InlineData("Http:Limits:Speed", "The settings are Http:Address, Http:Limits:MaxBodyBytes, Http:Limits:MaxConnections, ")]
-    [InlineData("Http", "The settings are Acl:Enabled, Agent:Datacenter, ")]
+    [InlineData("Http", "Run 'nomadnodes --help' for the usual settings")]
     public void UnknownKey_IsOneError_ThatNamesTheSettingThatWasMeant(string key, string advice)
     {
         var (_, errors) = Bind((key, "1"));
