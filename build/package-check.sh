@@ -58,7 +58,7 @@ for framework in "${frameworks[@]}"; do
     cp build/package-check/frameworks/{Frameworks.csproj,Sweeps.cs} "$scratch/frameworks/$framework"
 done
 
-# A new test project with the manual's examples of the library.
+# A new test project with the examples of the library's reference, and of the guides that no other test follows.
 dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/dev/null
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
 python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md

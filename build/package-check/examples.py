@@ -1,24 +1,46 @@
 """Writes the C# examples of pages into a folder: a whole file as it is, statements as methods of one class.
 
-usage: examples.py FOLDER PAGE...
+The statements of a guide are a test. Those of the reference are only compiled.
+
+usage: examples.py FOLDER REFERENCE GUIDE...
 """
 import pathlib
 import re
 import sys
 
-folder, *pages = map(pathlib.Path, sys.argv[1:])
-text = "".join(page.read_text(encoding="utf-8") for page in pages)
+folder, reference, *guides = map(pathlib.Path, sys.argv[1:])
+blocks = [
+    (page, block)
+    for page in [reference, *guides]
+    for block in re.findall(r"^```csharp\n(.*?)^```", page.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+]
 # The first block has the namespaces of all examples.
-usings, *blocks = re.findall(r"^```csharp\n(.*?)^```", text, re.MULTILINE | re.DOTALL)
-files = [block for block in blocks if re.search(r"^public .*class ", block, re.MULTILINE)]
-statements = [block for block in blocks if block not in files]
-methods = "".join(f"\n    public async Task Example{number}Async()\n    {{\n{block}\n    }}\n" for number, block in enumerate(statements, 1))
+_, usings = blocks.pop(0)
+methods = ""
 
-for number, block in enumerate(files, 1):
-    (folder / f"Page{number}.cs").write_text(block, encoding="utf-8")
-# The manual says that its examples share these variables.
+for number, (page, block) in enumerate(blocks, 1):
+    name = f"{page.stem.title().replace('-', '')}{number}"
+    if re.search(r"^public .*class ", block, re.MULTILINE):
+        (folder / f"{name}.cs").write_text(block, encoding="utf-8")
+    else:
+        declaration = "internal" if page == reference else "[Fact]\n    public"
+        methods += f"\n    {declaration} async Task {name}()\n    {{\n{block}    }}\n"
+
+# The reference says that the examples share these variables and this cluster.
 (folder / "Statements.cs").write_text(f"""{usings}
-public sealed class Statements(NomadServer nomad, NomadNode node)
-{{{methods}}}
+public sealed class Statements : IAsyncLifetime
+{{
+    private NomadServer nomad = null!;
+    private NomadNode node = null!;
+
+    public async Task InitializeAsync()
+    {{
+        nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        node = (await nomad.Nodes.AddAsync(3))[0];
+        await nomad.Jobs.RunAsync("web", count: 3);
+    }}
+
+    public async Task DisposeAsync() => await nomad.DisposeAsync();
+{methods}}}
 """, encoding="utf-8")
-print(f"{len(pages)} pages: {len(files)} files, {len(statements)} examples")
+print(f"{1 + len(guides)} pages: {len(blocks)} examples")
