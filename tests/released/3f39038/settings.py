@@ -97,6 +97,13 @@ def by(source, folder):
     for name in wrong:
         same(f"a wrong {name} by {source} is named", True, bool(re.search(rf"^ *{name}\b", ended["err"], re.MULTILINE)))
 
+    # With a token, every host name works, so only a server without one shows this setting.
+    arguments, options = given(source, folder, {"Http:Port": 0, "Data:Directory": "", "Control:Hosts": SETTINGS["Control:Hosts"][0]})
+    with Server(folder, *arguments, **options) as server:
+        pages = [{"Host": host, "Origin": f"http://{host}"} for host in ("two.example", "three.example")]
+        statuses = [server.send("GET", "/_emulator/health", headers=page)[0] for page in pages]
+        same(f"Control:Hosts without a token, by {source}", [200, 403], statuses)
+
     (folder / "seeds").mkdir()
     (folder / "seeds/mine.json").write_text(
         json.dumps(
