@@ -86,30 +86,12 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
 
         var refusal = new NomadAssertionException(
             $"{request.Method} {address.Scheme}://{address.Authority}{address.AbsolutePath} was refused. That address is in the "
-            + "environment variable NOMAD_ADDR, so it can be a real cluster. The test's server is in the configuration of the host. "
-            + "Read NOMAD_ADDR from there, pass args to CreateBuilder, and do not call AddEnvironmentVariables() again. "
+            + "environment variable NOMAD_ADDR, so it can be a real cluster. Give the service the Address of the test's server. "
+            + "WithNomad puts it into the configuration of the host: "
+            + "read NOMAD_ADDR from there, pass args to CreateBuilder, and do not call AddEnvironmentVariables() again. "
             + "To use that cluster on purpose, do so in a test that starts no service.");
         Interlocked.CompareExchange(ref _refusal, refusal, null);
         throw refusal;
-    }
-
-    /// <summary>A host and a port. All names of loopback are one host.</summary>
-    private readonly record struct Endpoint(string Host, int Port)
-    {
-        public static Endpoint Of(Uri address)
-        {
-            var host = address.IdnHost.TrimEnd('.');
-            var isLoopback = host is "localhost" or "127.0.0.1" or "::1" or "0.0.0.0" or "::"
-                || host.EndsWith(".localhost", StringComparison.Ordinal);
-            return new(isLoopback ? "localhost" : host, address.Port);
-        }
-
-        public static Endpoint? InVariable(string name)
-        {
-            var text = Environment.GetEnvironmentVariable(name)?.Trim() ?? "";
-            var url = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
-            return Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Host.Length > 0 ? Of(address) : null;
-        }
     }
 
     /// <summary>Receives each request of a host before its first middleware, in the execution context of that request.</summary>

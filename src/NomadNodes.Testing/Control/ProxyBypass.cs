@@ -13,7 +13,7 @@ internal sealed class ProxyBypass(IWebProxy inner) : IWebProxy
     private static readonly string[] LoopbackNames = ["localhost", "cluster.localhost", "127.1.0.0"];
 
     // A server stays here after its stop, so that a late request fails as without a proxy, and does not carry a token there.
-    private static readonly ConcurrentDictionary<(string Host, int Port), bool> Servers = new();
+    private static readonly ConcurrentDictionary<Endpoint, bool> Servers = new();
 
     public ICredentials? Credentials
     {
@@ -46,10 +46,6 @@ internal sealed class ProxyBypass(IWebProxy inner) : IWebProxy
     private static Uri[] SpellingsOf(Uri server) =>
         [server, .. LoopbackNames.Select(host => new UriBuilder(server) { Host = host }.Uri)];
 
-    // A further cluster can be NAME.localhost, and each machine of a server has its own loopback address.
-    private static (string Host, int Port) KeyOf(Uri address)
-    {
-        var isLoopback = address.IsLoopback || address.IdnHost.EndsWith(".localhost", StringComparison.Ordinal);
-        return (isLoopback ? "localhost" : address.IdnHost, address.Port);
-    }
+    // Each machine of a server has its own loopback address.
+    private static Endpoint KeyOf(Uri address) => address.IsLoopback ? new Endpoint("localhost", address.Port) : Endpoint.Of(address);
 }

@@ -1,0 +1,20 @@
+namespace NomadNodes.Testing.Control;
+
+/// <summary>A host and a port. All names of loopback are one host.</summary>
+internal readonly record struct Endpoint(string Host, int Port)
+{
+    public static Endpoint Of(Uri address)
+    {
+        var host = address.IdnHost.TrimEnd('.');
+        var isLoopback = host is "localhost" or "127.0.0.1" or "::1" or "0.0.0.0" or "::"
+            || host.EndsWith(".localhost", StringComparison.Ordinal);
+        return new(isLoopback ? "localhost" : host, address.Port);
+    }
+
+    public static Endpoint? InVariable(string name)
+    {
+        var text = Environment.GetEnvironmentVariable(name)?.Trim() ?? "";
+        var url = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
+        return Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Host.Length > 0 ? Of(address) : null;
+    }
+}
