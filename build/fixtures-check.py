@@ -37,8 +37,7 @@ class Project:
         self.variables = {"PATH": path, "HOME": str(Path.home()), "DOTNET_BUNDLE_EXTRACT_BASE_DIR": str(folder.parent / "extracted")}
         folder.mkdir()
         for name, language, text in NAMED_BLOCK.findall(self.guide):
-            # The guide's conftest.py is for other code than its examples.
-            if language != "diff" and name != "conftest.py":
+            if language != "diff":
                 (folder / name).write_text(text, "utf-8")
 
     def fix_bugs(self) -> None:
