@@ -10,7 +10,7 @@ internal static class MovedPages
         "manual-clock.md" => ("time.md", ""),
         "nomad-agent.md" => ("nomad-command.md", "#run-it-as-nomad-agent"),
         "parallel-suites.md" => ("ci.md", "#run-suites-in-parallel"),
-        "releasing.md" => ("install.md", "#what-has-run-where"),
+        "releasing.md" => ("platforms.md", "#what-has-run-where"),
         "warnings.md" => ("troubleshooting.md", "#warnings"),
         "watch-nodes.md" => ("find-nodes.md", "#blocking-queries"),
         _ => null,
