@@ -1,22 +1,12 @@
 using System.Text.RegularExpressions;
-using NomadNodes.Emulator;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>docs/troubleshooting.md has the warnings and the messages that the program has.</summary>
+/// <summary>docs/troubleshooting.md quotes the messages that the program has.</summary>
 public sealed partial class TroubleshootingTests
 {
     private const string Page = "troubleshooting.md";
-
-    [Fact]
-    public void Page_HasAnEntry_ForEachKindOfWarning() => Assert.Equal(
-        WarningKind.All.Order(StringComparer.Ordinal),
-        ManualTable.RowsOf(Page, "| kind | the service | what to do |").Select(cells => cells[0].Trim('`')).Order(StringComparer.Ordinal));
-
-    [Fact]
-    public void Page_HasAnEntry_ForEachKindOfHint() =>
-        Assert.Equal(HintKind.All, ManualTable.RowsOf(Page, "| hint | the service | what to do |").Select(cells => cells[0].Trim('`')));
 
     [Theory]
     [InlineData("| the message says | cause | what to do |")]

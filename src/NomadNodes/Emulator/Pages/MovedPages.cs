@@ -11,7 +11,6 @@ internal static class MovedPages
         "nomad-agent.md" => ("nomad-command.md", "#run-it-as-nomad-agent"),
         "parallel-suites.md" => ("ci.md", "#run-suites-in-parallel"),
         "releasing.md" => ("platforms.md", "#what-has-run-where"),
-        "warnings.md" => ("troubleshooting.md", "#warnings"),
         "watch-nodes.md" => ("find-nodes.md", "#blocking-queries"),
         _ => null,
     };
