@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Documents.Commands;
 /// <param name="Blocks">Its blocks marked <c>bash</c>, in order.</param>
 internal sealed partial record CommandPage(string Name, string ServerArguments, IReadOnlyList<CommandBlock> Blocks)
 {
-    private const string StartsServer = "dotnet run --project src/NomadNodes.Agent -c Release";
+    internal const string StartsServer = "dotnet run --project src/NomadNodes.Agent -c Release";
 
     internal static IReadOnlyList<CommandPage> All { get; } = [..
         new[] { "README.md", "CONTRIBUTING.md", "samples/README.md" }
@@ -19,26 +19,38 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
                     .Order(StringComparer.Ordinal))
             .Select(name => Parse(name, File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n")))];
 
+    /// <summary>Gets the files that a reader saves. A block after the words "as `FILE`:" is that file.</summary>
+    internal required IReadOnlyDictionary<string, string> Files { get; init; }
+
     /// <summary>
     /// Gets the commands that call the page's server. A command with <c>exec</c> or HTTPS needs another server, and has a separate test.
     /// </summary>
     internal IEnumerable<CommandBlock> Calls => Blocks.Where(block =>
-        block.Text.Contains("curl ", StringComparison.Ordinal)
+        (block.Text.Contains("curl ", StringComparison.Ordinal) || NomadCli.CanRun(block))
         && !block.Text.Contains("nomadnodes exec ", StringComparison.Ordinal)
         && !block.Text.Contains("https://localhost", StringComparison.Ordinal));
 
     /// <summary>A page that ends with a reset can be followed again, with the same results.</summary>
     internal bool CanBeRepeated => Calls.LastOrDefault()?.Text.Contains("/_emulator/reset", StringComparison.Ordinal) == true;
 
+    internal static CommandPage Named(string name) => All.Single(page => page.Name == name);
+
+    internal CommandBlock BlockWith(string text) => Blocks.Single(block => block.Text.Contains(text, StringComparison.Ordinal));
+
     internal static CommandPage Parse(string name, string text)
     {
         var blocks = new List<CommandBlock>();
+        var files = new Dictionary<string, string>();
         foreach (Match fence in Fence().Matches(text))
         {
             var content = fence.Groups["content"].Value;
             if (fence.Groups["language"].Value == "bash")
             {
                 blocks.Add(new CommandBlock(content, fence.Groups["mark"].Value == "background"));
+            }
+            else if (fence.Groups["file"].Success)
+            {
+                files[fence.Groups["file"].Value] = content;
             }
             else if (blocks.FindLastIndex(block => block.Output is null && (block.IsBackground || block == blocks[^1]))
                 is >= 0 and var index)
@@ -49,9 +61,9 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
         }
 
         var start = blocks.FirstOrDefault(block => block.Text.Contains(StartsServer, StringComparison.Ordinal))?.Text ?? "";
-        return new CommandPage(name, start.Split(" -- ", 2).ElementAtOrDefault(1)?.Trim() ?? "", blocks);
+        return new CommandPage(name, start.Split(" -- ", 2).ElementAtOrDefault(1)?.Trim() ?? "", blocks) { Files = files };
     }
 
-    [GeneratedRegex("^```(?<language>[a-z]+) ?(?<mark>[a-z]*)\n(?<content>.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline)]
+    [GeneratedRegex(@"(?ms)(as `(?<file>[\w./]+)`:\n\n)?^```(?<language>[a-z]+) ?(?<mark>[a-z]*)\n(?<content>.*?)^```$")]
     private static partial Regex Fence();
 }

@@ -18,7 +18,7 @@ public sealed class CommandTests : IDisposable
     public async Task Commands_PrintWhatThePageShows(string name)
     {
         Directory.CreateSymbolicLink(Path.Combine(_folder.FullName, "samples"), Repository.PathOf("samples"));
-        var page = CommandPage.All.Single(page => page.Name == name);
+        var page = CommandPage.Named(name);
         await using var server = await TestServer.StartAsync(_ => SettingsOf(page));
 
         for (var times = page.CanBeRepeated ? 2 : 1; times > 0; times--)
@@ -29,7 +29,7 @@ public sealed class CommandTests : IDisposable
 
     [Fact]
     public void Readme_HasCommandsWithTheirOutput() =>
-        Assert.True(CommandPage.All.Single(page => page.Name == "README.md").Calls.Count(block => block.Output is not null) >= 3);
+        Assert.True(CommandPage.Named("README.md").Calls.Count(block => block.Output is not null) >= 3);
 
     public void Dispose() => _folder.Delete(recursive: true);
 
@@ -40,6 +40,7 @@ public sealed class CommandTests : IDisposable
         {
             var script = $$"""
                 curl() { command curl --no-progress-meter --noproxy '*' --connect-to ::127.0.0.1:{{port.ToString(CultureInfo.InvariantCulture)}} "$@"; }
+                {{NomadCli.ShellFunction(port)}}
                 {{block.Text}}
                 """;
             if (block.IsBackground || block.Text.Contains("/_emulator/reset", StringComparison.Ordinal))

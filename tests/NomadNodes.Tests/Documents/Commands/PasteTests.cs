@@ -11,7 +11,7 @@ public sealed partial class PasteTests
     [MemberData(nameof(Pages))]
     public void Blocks_CanBePasted(string name)
     {
-        var page = CommandPage.All.Single(page => page.Name == name);
+        var page = CommandPage.Named(name);
 
         Assert.Empty(page.Blocks.SelectMany(ErrorsOf));
     }

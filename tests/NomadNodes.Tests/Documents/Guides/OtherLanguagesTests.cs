@@ -1,3 +1,4 @@
+using NomadNodes.Tests.Documents.Commands;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
@@ -26,6 +27,15 @@ public sealed class OtherLanguagesTests
 
     [NewGoFact]
     public Task Go_Passes() => FollowAsync("go.md", "go test", "ok ");
+
+    [NewGoFact]
+    public async Task GoCommandOfTroubleshooting_NamesEachTest()
+    {
+        var first = Guide.RunsOf("go.md")[0];
+        var command = CommandPage.Named("docs/troubleshooting.md").BlockWith("go test").Text.Trim();
+
+        await FollowAsync([first, first with { Command = command }], "=== CONT  TestDrainNeedsNoForce");
+    }
 
     [NewGoFact]
     public Task Watcher_FailsAndThenPasses() => FollowAsync("test-a-watcher.md", "go test", "ok ");
@@ -57,11 +67,14 @@ public sealed class OtherLanguagesTests
     /// <param name="page">The guide.</param>
     /// <param name="runner">The command that runs the tests of the language.</param>
     /// <param name="sign">What it prints when it has run a test that passes.</param>
-    private static async Task FollowAsync(string page, string runner, string sign)
+    private static Task FollowAsync(string page, string runner, string sign) =>
+        FollowAsync(Guide.RunsOf(page).FindAll(run => run.Command.Contains(runner, StringComparison.Ordinal)), sign);
+
+    private static async Task FollowAsync(List<GuideRun> runs, string sign)
     {
         using var directory = new AgentDirectory();
         var last = "";
-        foreach (var run in Guide.RunsOf(page).Where(run => run.Command.Contains(runner, StringComparison.Ordinal)))
+        foreach (var run in runs)
         {
             var isSweep = run.Command.Contains("--sweep", StringComparison.Ordinal);
             if (isSweep && !FullSuite.IsOn)

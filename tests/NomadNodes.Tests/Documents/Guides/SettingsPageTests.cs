@@ -1,6 +1,5 @@
 using NomadNodes.Tests.Documents.Commands;
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
@@ -9,17 +8,17 @@ namespace NomadNodes.Tests.Documents.Guides;
 [Trait("Suite", "Full")]
 public sealed class SettingsPageTests : IDisposable
 {
-    private static readonly CommandPage Page = CommandPage.All.Single(page => page.Name == "docs/settings.md");
+    private static readonly CommandPage Page = CommandPage.Named("docs/settings.md");
 
-    private readonly AgentDirectory _directory = new();
+    private readonly Terminal _terminal = new();
 
-    public void Dispose() => _directory.Dispose();
+    public void Dispose() => _terminal.Dispose();
 
     [Fact]
     public async Task PortExample_ListensOnThatPort()
     {
         var port = FreePorts.Take(1)[0];
-        var example = BlockWith("--Http:Port");
+        var example = Page.BlockWith("--Http:Port");
 
         using var agent = await StartAsync(example with { Text = example.Text.Replace("4700", $"{port}", StringComparison.Ordinal) });
 
@@ -29,11 +28,11 @@ public sealed class SettingsPageTests : IDisposable
     [ToolsFact("sh", "openssl", "curl")]
     public async Task HttpsExample_GetsTheResponseOnThePage()
     {
-        await RunAsync(BlockWith("openssl ").Text);
-        using var agent = await StartAsync(BlockWith("--Http:Tls:CertFile"));
-        var request = BlockWith("curl ");
+        await _terminal.RunAsync(Page.BlockWith("openssl ").Text);
+        using var agent = await StartAsync(Page.BlockWith("--Http:Tls:CertFile"));
+        var request = Page.BlockWith("curl ");
 
-        var output = await RunAsync($"{request.Text.TrimEnd()} --noproxy '*' --connect-to ::127.0.0.1:{agent.Address.Port}");
+        var output = await _terminal.RunAsync($"{request.Text.TrimEnd()} --noproxy '*' --connect-to ::127.0.0.1:{agent.Address.Port}");
 
         Assert.True(request.Shows(output), output);
     }
@@ -41,7 +40,7 @@ public sealed class SettingsPageTests : IDisposable
     [SystemFact(Needs.Signals)]
     public async Task LogExample_PrintsTheLineOnThePage()
     {
-        var example = BlockWith("--Log:Level");
+        var example = Page.BlockWith("--Log:Level");
         using var agent = await StartAsync(example);
         using var client = agent.CreateClient();
 
@@ -51,14 +50,6 @@ public sealed class SettingsPageTests : IDisposable
         Assert.Contains(output.Split('\n'), example.Shows);
     }
 
-    private static CommandBlock BlockWith(string text) => Page.Blocks.Single(block => block.Text.Contains(text, StringComparison.Ordinal));
-
-    private Task<AgentProcess> StartAsync(CommandBlock command) => AgentProcess.StartAsync(_directory, command.Text.Trim().Split(' ')[1..]);
-
-    private async Task<string> RunAsync(string command)
-    {
-        var (code, output) = await SampleRun.RunAsync(_directory.Path, [], "sh", "-ec", command);
-        Assert.True(code == 0, $"{command} exited with code {code}:\n{output}");
-        return output;
-    }
+    private Task<AgentProcess> StartAsync(CommandBlock command) =>
+        AgentProcess.StartAsync(_terminal.Directory, command.Text.Trim().Split(' ')[1..]);
 }
