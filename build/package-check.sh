@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Uses NomadNodes from outside the repository. From packages: the command, a program that references the packages alone, the examples of the manual, sweeps under each
-# test framework, and the tests of services that use other versions of the packages that the server's library references. From a clone: the server, and a test project.
+# Uses the packages from outside the repository: the command, a program that references the packages alone, the examples of the manual, sweeps under each
+# test framework, and the tests of services that use other versions of the packages that the server's library references. build/install-check.sh uses a clone.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 repository=$PWD
@@ -29,11 +29,6 @@ answers() {
 rm -rf "$packages"
 dotnet pack NomadNodes.sln --no-restore -c Release -o "$packages" -v quiet
 version=$(ls "$packages"/nomadnodes.[0-9]*.nupkg | sed 's/.*nomadnodes.\(.*\).nupkg/\1/')
-git clone -q --depth 1 "file://$repository" "$scratch/clone"
-# With IsPackable=false, dotnet pack only restores.
-dotnet pack "$scratch/clone" -p:IsPackable=false -v quiet
-restored=$(cd "$scratch/clone" && echo */*/obj | tr ' ' '\n' | cut -d / -f 1 | uniq)
-[ "$restored" = src ] || { echo "dotnet pack restores more than src:" $restored; exit 1; }
 
 cp -r build/package-check/* "$scratch"
 # Each service, and what its tests say of a server with a data directory: nothing when it starts, otherwise the package that its message tells them to add.
@@ -63,11 +58,6 @@ dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
 python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
 
-# The same tests, for a project that references the clone.
-cp -r "$scratch/DrainTests" "$scratch/CloneTests"
-mv "$scratch/CloneTests/DrainTests.csproj" "$scratch/CloneTests/CloneTests.csproj"
-sed -i 's|<PackageReference Include="NomadNodes.Testing" Version="\*-\*" />|<ProjectReference Include="../clone/src/NomadNodes.Testing/NomadNodes.Testing.csproj" />|' "$scratch/CloneTests/CloneTests.csproj"
-
 # The service and the tests of the guide for ASP.NET Core.
 dotnet new web -o "$scratch/aspnet/Drainer" --no-restore --debug:ephemeral-hive >/dev/null
 dotnet new xunit -o "$scratch/aspnet/Drainer.Tests" --no-restore --debug:ephemeral-hive >/dev/null
@@ -84,10 +74,9 @@ mkdir "$scratch/data"
 XDG_DATA_HOME=$scratch/data dotnet build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
-dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" "$scratch/CloneTests/bin/Debug/net10.0/CloneTests.dll" --nologo --parallel
+dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" --nologo
 dotnet test "$scratch/aspnet/Drainer.Tests/bin/Debug/net10.0/Drainer.Tests.dll" --nologo
 [ "$(XDG_DATA_HOME=$scratch/data dotnet run --no-build "$scratch/app.cs")" = "2 allocations are running" ]
-answers "$scratch/clone/src/NomadNodes.Agent/bin/Debug/net10.0/nomadnodes"
 # The command for the systems that have no package.
 python3 -m zipfile -e "$packages/nomadnodes.any.$version.nupkg" "$scratch/any"
 answers dotnet "$scratch/any/tools/net10.0/any/nomadnodes.dll"

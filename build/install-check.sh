@@ -1,0 +1,166 @@
+#!/usr/bin/env bash
+# Runs the manual's commands that clone, build and install NomadNodes, and those that create the projects of the guides.
+# They get an empty home folder, and clone the last commit of this repository. Needs Linux, git, curl and Python 3.11 with venv.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+repository=$PWD
+scratch=$(mktemp -d)
+log=$scratch/log
+server=
+trap '[ $? -eq 0 ] || cat "$log" >&2; stop_server; rm -rf "$scratch"' EXIT
+
+fail() {
+    echo "install: $1" >&2
+    exit 1
+}
+
+# example PAGE HEADING [NUMBER]: prints a block of bash or C# from this section. The default is its first.
+example() {
+    awk -v heading="$2" -v number="${3:-1}" '
+        /^```$/ && found { exit }
+        found { print; next }
+        sub(/^#+ /, "") { inside = ($0 == heading) }
+        inside && /^```(bash|csharp)$/ { found = (++count == number) }
+        END { exit !found }' "$repository/$1" || fail "$1 has no example ${3:-1} in the section '$2'"
+}
+
+# run PAGE HEADING [NUMBER]: runs the block in this shell, so its folder and its variables stay.
+run() {
+    local commands since=$SECONDS
+    commands=$(example "$@")
+    # All guides share one clone, so that it is built once.
+    [ ! -d nomadnodes ] || commands=${commands#"$clone"$'\n'}
+    [ "$(uname -m)" != aarch64 ] || commands=${commands//linux-x64/linux-arm64}
+    echo "$commands" >"$log"
+    exec 3>&1 >>"$log"
+    eval "$commands"
+    exec >&3 3>&-
+    echo "install: $1, $2: passed after $((SECONDS - since)) s"
+}
+
+# serves PAGE HEADING: the block starts a server with the demo cluster and the manual.
+serves() {
+    local commands address deadline=$((SECONDS + 900))
+    commands=$(example "$@")
+    : >"$log"
+    NOMADNODES_Http__Port=0 setsid bash -ec "$commands" >>"$log" 2>&1 &
+    server=$!
+    until address=$(grep -m 1 -oP '(?<= answers at )\S+' "$log"); do
+        if ! kill -0 "$server" 2>/dev/null || [ "$SECONDS" -gt "$deadline" ]; then
+            fail "the server of $1 has not started"
+        fi
+        sleep 0.1
+    done
+    [[ $(curl -fsS --noproxy '*' --max-time 60 "$address/v1/nodes") == *'"Name":"nomad-4"'* ]] || fail "the server of $1 has no demo"
+    curl -fsS --noproxy '*' --max-time 60 -o /dev/null "$address/_emulator/docs/sweep.md"
+    stop_server
+}
+
+stop_server() {
+    [ -n "$server" ] || return 0
+    # The process group includes the server that dotnet run has started.
+    kill -KILL -- "-$server" 2>/dev/null || true
+    wait "$server" 2>/dev/null || true
+    server=
+}
+
+# installed FOLDER: the shell finds the program in this folder, and the program works.
+installed() {
+    hash -r
+    [ "$(command -v nomadnodes)" = "$1/nomadnodes" ] || fail "the program is not installed in $1"
+    serves docs/install.md "The command"
+}
+
+printed() {
+    grep -qE "$1" "$log" || fail "the output does not match '$1'"
+}
+
+# The new user keeps this machine's package sources, and reads its cache without adding our packages to it.
+mkdir -p "$scratch/home/.nuget"
+cp -rL "$HOME/.nuget/NuGet" "$scratch/home/.nuget"
+export NUGET_FALLBACK_PACKAGES=${NUGET_PACKAGES:-$HOME/.nuget/packages}
+export HOME=$scratch/home
+unset CI NUGET_PACKAGES DOTNET_CLI_HOME XDG_CONFIG_HOME XDG_DATA_HOME
+export PATH=$HOME/.local/bin:$HOME/.dotnet/tools:$PATH
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_UI_LANGUAGE=en MSBUILDDISABLENODEREUSE=1
+# pip downloads nothing. build/fixtures-check.py runs the wheel with pytest.
+export PIP_NO_INDEX=1 PIP_NO_DEPS=1
+url=https://git.nomad.example/nomadnodes.git
+clone="git clone $url nomadnodes"
+export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=url.file://$repository.insteadOf GIT_CONFIG_VALUE_0=$url
+
+cd ~
+serves README.md NomadNodes
+[ -s nomadnodes/data/nomadnodes.db ] || fail "the server of the README stores nothing"
+
+run docs/install.md "From git"
+installed ~/.dotnet/tools
+restored=$(find nomadnodes -maxdepth 3 -name obj -not -path 'nomadnodes/src/*')
+[ -z "$restored" ] || fail "dotnet pack restores more than src: $restored"
+dotnet tool uninstall --global nomadnodes >"$log"
+mkdir Downloads
+cp nomadnodes/artifacts/packages/nomadnodes.*.nupkg Downloads
+run docs/install.md "From a package"
+installed ~/.dotnet/tools
+
+cd ~/nomadnodes
+run docs/install.md Packages
+run docs/install.md "One file"
+installed ~/.local/bin
+run docs/install.md "A wheel for Python"
+ls wheels/pytest_nomadnodes-*.whl >"$log"
+run docs/ci.md "Get the program"
+installed ~/nomadnodes/server
+
+cd ~
+run docs/python.md Install
+run docs/python.md Install 2
+installed ~/drain/.venv/bin
+deactivate
+
+cd ~
+rm -r drain
+run docs/go.md Install
+[ -f ../nomadnodes/fixtures/go/go.mod ] || fail "the folder of the Go guide is not beside the clone"
+
+# GuideTests follows these two guides from their first test on.
+for page in docs/first-test.md docs/test-an-autoscaler.md; do
+    cd ~
+    run "$page" "Create the project"
+    python3 "$repository/build/package-check/guide.py" . "$repository/$page" >"$log"
+    dotnet build >"$log"
+done
+
+cd ~
+run docs/aspnet.md "Create the projects"
+python3 "$repository/build/package-check/guide.py" . "$repository/docs/aspnet.md" >"$log"
+run docs/aspnet.md "See the server's log"
+printed '\[DBUG\] POST /v1/node/.*/drain 200'
+
+# A project with the package opens the dashboard. The stand-in for a browser passes the page back, which replaces the example's delay.
+dotnet new xunit -o Dashboard >"$log"
+cd Dashboard
+run docs/install.md Packages 2
+mkfifo ~/page
+cat >~/.local/bin/xdg-open <<'END'
+#!/bin/sh
+exec curl -fsSL --noproxy '*' -H 'Accept: text/html' "$1" >"$HOME/page"
+END
+chmod +x ~/.local/bin/xdg-open
+cat >UnitTest1.cs <<END
+using System.Diagnostics;
+
+public sealed class DashboardTests
+{
+    [Fact]
+    public async Task Opens()
+    {
+        await using var nomad = await NomadNodes.Testing.NomadServer.StartAsync();
+        $(example docs/dashboard.md "Open it from a test" | sed 's/FromMinutes(10)/Zero/')
+        Assert.Contains("<html", await Task.Run(() => File.ReadAllText("$HOME/page")).WaitAsync(TimeSpan.FromMinutes(1)));
+    }
+}
+END
+dotnet test >"$log"
+printed 'Passed: +1,'
+echo "install: the manual's commands work for a new user"
