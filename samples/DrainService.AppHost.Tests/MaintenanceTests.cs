@@ -15,10 +15,11 @@ public sealed class MaintenanceTests
     {
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.DrainService_AppHost>();
         await using var app = await builder.BuildAsync();
-        await app.StartAsync();
-        await app.ResourceNotifications.WaitForResourceHealthyAsync("drain-service").WaitAsync(TimeSpan.FromMinutes(2));
-        using var service = app.CreateHttpClient("drain-service");
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        await app.StartAsync(timeout.Token);
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("drain-service", timeout.Token);
         await using var nomad = NomadServer.Connect(app.GetEndpoint("nomad"));
+        using var service = app.CreateHttpClient("drain-service");
         var node = (await nomad.Jobs.WaitForRunningAsync("web"))[0].NodeID;
         var maintenance = new Uri($"/maintenance/{node}", UriKind.Relative);
 
