@@ -6,6 +6,7 @@ cd "$(dirname "$0")/.."
 repository=$PWD
 scratch=$(mktemp -d)
 log=$scratch/log
+touch "$log"
 server=
 trap '[ $? -eq 0 ] || cat "$log" >&2; stop_server; rm -rf "$scratch"' EXIT
 
@@ -75,12 +76,12 @@ printed() {
     grep -qE "$1" "$log" || fail "the output does not match '$1'"
 }
 
-# The new user keeps this machine's package sources, and reads its cache without adding our packages to it.
-mkdir -p "$scratch/home/.nuget"
+# The new user keeps this machine's package sources, and reads the packages in its cache, except for earlier builds of ours.
+mkdir -p "$scratch/home/.nuget" "$scratch/cache"
 cp -rL "$HOME/.nuget/NuGet" "$scratch/home/.nuget"
-export NUGET_FALLBACK_PACKAGES=${NUGET_PACKAGES:-$HOME/.nuget/packages}
-export HOME=$scratch/home
-unset CI NUGET_PACKAGES DOTNET_CLI_HOME XDG_CONFIG_HOME XDG_DATA_HOME
+find "${NUGET_PACKAGES:-$HOME/.nuget/packages}/" -mindepth 1 -maxdepth 1 -not -name 'nomadnodes*' -exec ln -s -t "$scratch/cache" {} +
+export HOME=$scratch/home NUGET_FALLBACK_PACKAGES=$scratch/cache
+unset CI NUGET_PACKAGES DOTNET_CLI_HOME XDG_CONFIG_HOME XDG_DATA_HOME "${!NOMAD@}"
 export PATH=$HOME/.local/bin:$HOME/.dotnet/tools:$PATH
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_CLI_UI_LANGUAGE=en MSBUILDDISABLENODEREUSE=1
 # pip downloads nothing. build/fixtures-check.py runs the wheel with pytest.
@@ -90,6 +91,9 @@ clone="git clone $url nomadnodes"
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=url.file://$repository.insteadOf GIT_CONFIG_VALUE_0=$url
 
 cd ~
+# A developer who has followed the manual already has this source.
+dotnet nuget remove source nomadnodes >"$log" || true
+
 serves README.md NomadNodes
 [ -s nomadnodes/data/nomadnodes.db ] || fail "the server of the README stores nothing"
 

@@ -9,7 +9,9 @@ missing=()
 for tool in "$@"; do
     # A name such as python3-pip is a module of the system's Python, whatever other Python is on the PATH.
     if [[ $tool == python3-* ]]; then
-        /usr/bin/python3 -c "import ${tool#python3-}" 2>/dev/null || missing+=("$tool")
+        module=${tool#python3-}
+        # Debian always has the module venv, but it works only with ensurepip.
+        /usr/bin/python3 -c "import ${module/venv/ensurepip}" 2>/dev/null || missing+=("$tool")
         continue
     fi
     command -v "$tool" "${tool/chromium/chromium-headless-shell}" >/dev/null || missing+=("${packages[$tool]}")

@@ -36,7 +36,7 @@ jobs:
           go-version: "1.19"
           cache: false
       - name: Install pytest, which the image lacks, and what builds and installs its plugin
-        run: sudo build/tools.sh python3-pytest python3-pip python3-setuptools python3-wheel
+        run: sudo build/tools.sh python3-pytest python3-pip python3-setuptools python3-venv python3-wheel
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -44,8 +44,8 @@ internal sealed class AgentProcess : IDisposable
             start.CreateNewProcessGroup = true;
         }
 
-        // The developer's shell can describe a cluster, for which exec would print a note.
-        foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("NOMAD_", StringComparison.Ordinal)).ToList())
+        // The developer's shell can describe a cluster, for which exec would print a note, or name a data directory.
+        foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("NOMAD", StringComparison.Ordinal)).ToList())
         {
             start.Environment.Remove(name);
         }

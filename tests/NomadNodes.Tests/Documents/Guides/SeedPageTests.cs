@@ -42,6 +42,9 @@ public sealed class SeedPageTests : IDisposable
     public async Task ExportedSeed_HasTheNodesAndJobsOfItsCluster()
     {
         using var original = await _terminal.StartAsync("nomadnodes --Data:Directory=");
+        using var client = original.CreateClient();
+        using var added = await client.PutAsJsonAsync("/_emulator/nodes", new { Name = "not-in-the-demo" });
+        added.EnsureSuccessStatusCode();
         var export = Page.BlockWith("nomadnodes export").Text;
 
         await _terminal.RunAsync(export.Replace("nomad.example:4646", original.Address.Authority, StringComparison.Ordinal));
