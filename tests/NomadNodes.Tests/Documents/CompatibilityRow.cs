@@ -27,6 +27,7 @@ internal sealed record CompatibilityRow(IReadOnlyList<string> Methods, string Pa
         select new CompatibilityRow(cells[0].Split(", "), path, null, cells[2]);
 
     private static IEnumerable<CompatibilityRow> WithoutNotes() => File.ReadLines(Repository.PathOf("docs", Page))
+        .SkipWhile(line => line != "### Other endpoints as on a real server")
         .SkipWhile(line => line != "```text")
         .Skip(1)
         .TakeWhile(line => line != "```")

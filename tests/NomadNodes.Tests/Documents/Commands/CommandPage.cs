@@ -41,21 +41,26 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
     {
         var blocks = new List<CommandBlock>();
         var files = new Dictionary<string, string>();
-        foreach (Match fence in Fence().Matches(text))
+        var firstOfSection = 0;
+        foreach (Match match in FenceOrHeading().Matches(text))
         {
-            var content = fence.Groups["content"].Value;
-            if (fence.Groups["language"].Value == "bash")
+            var content = match.Groups["content"].Value;
+            if (match.Groups["heading"].Success)
             {
-                blocks.Add(new CommandBlock(content, fence.Groups["mark"].Value == "background"));
+                firstOfSection = blocks.Count;
             }
-            else if (fence.Groups["file"].Success)
+            else if (match.Groups["language"].Value == "bash")
             {
-                files[fence.Groups["file"].Value] = content;
+                blocks.Add(new CommandBlock(content, match.Groups["mark"].Value == "background"));
+            }
+            else if (match.Groups["file"].Success)
+            {
+                files[match.Groups["file"].Value] = content;
             }
             else if (blocks.FindLastIndex(block => block.Output is null && (block.IsBackground || block == blocks[^1]))
-                is >= 0 and var index)
+                is var index && index >= firstOfSection)
             {
-                // The output of the last command or, when that is known, of the one in the other terminal.
+                // The output of the section's last command or, when that is known, of the one in the other terminal.
                 blocks[index] = blocks[index] with { Output = content };
             }
         }
@@ -64,6 +69,6 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
         return new CommandPage(name, start.Split(" -- ", 2).ElementAtOrDefault(1)?.Trim() ?? "", blocks) { Files = files };
     }
 
-    [GeneratedRegex(@"(?ms)(as `(?<file>[\w./]+)`:\n\n)?^```(?<language>[a-z]+) ?(?<mark>[a-z]*)\n(?<content>.*?)^```$")]
-    private static partial Regex Fence();
+    [GeneratedRegex(@"(?ms)^(?<heading>#+) |(as `(?<file>[\w./]+)`:\n\n)?^```(?<language>[a-z]+) ?(?<mark>[a-z]*)\n(?<content>.*?)^```$")]
+    private static partial Regex FenceOrHeading();
 }

@@ -31,6 +31,12 @@ public sealed class CommandTests : IDisposable
     public void Readme_HasCommandsWithTheirOutput() =>
         Assert.True(CommandPage.Named("README.md").Calls.Count(block => block.Output is not null) >= 3);
 
+    [Theory]
+    [InlineData("It prints:", "[]\n")]
+    [InlineData("## Next section", null)]
+    public void Output_IsInTheSectionOfItsCommand(string between, string? output) =>
+        Assert.Equal(output, CommandPage.Parse("a.md", $"```bash\nls\n```\n\n{between}\n\n```json\n[]\n```\n").Blocks.Single().Output);
+
     public void Dispose() => _folder.Delete(recursive: true);
 
     private async Task FollowAsync(CommandPage page, int port)

@@ -37,7 +37,9 @@ public sealed class BackupPageTests : IDisposable
         using var copy = await _terminal.StartAsync(Page.BlockWith("cp -R").Text);
         using var reader = copy.CreateClient();
 
-        Assert.Single(Directory.GetDirectories(_terminal.Directory.Path, "data-*"));
         Assert.Contains("kept", await reader.GetStringAsync("/v1/node/pools"), StringComparison.Ordinal);
+
+        // A directory allows one server, so this start fails if the example has opened the original.
+        using var restarted = await _terminal.StartAsync("nomadnodes");
     }
 }
