@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections.abc import Callable
 
 from common.release import FOLDER, summary, usage
 
@@ -21,7 +22,8 @@ def passes(command: list[str], folder: pathlib.Path, first_on_path: pathlib.Path
     return ended.returncode == 0
 
 
-def main() -> int:
+def main(further: Callable[[pathlib.Path, pathlib.Path], list[bool]] = lambda _program, _folder: []) -> int:
+    """further runs the other samples of a release. It gets the program and the folder of the samples."""
     if len(sys.argv) != 2 or not all(map(shutil.which, [sys.argv[1], "pytest", "go"])):
         usage()
     program = pathlib.Path(sys.argv[1]).resolve()
@@ -35,4 +37,5 @@ def main() -> int:
         for language, runner in RUNNERS.items():
             results.append(passes(runner, scratch / language, first_on_path=program.parent))
             results.append(passes([str(program), "exec", "--", *runner], scratch / language, first_on_path=scratch))
+        results += further(program, scratch)
     return summary(results.count(True), results.count(False))
