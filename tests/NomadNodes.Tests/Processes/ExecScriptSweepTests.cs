@@ -107,9 +107,15 @@ public sealed class ExecScriptSweepTests : IDisposable
         Assert.Contains("22, and failed its check /_emulator/history/check/drained-without-force (", errors, StringComparison.Ordinal);
     }
 
-    [ToolsFact("sh", "curl")]
-    public Task OwnCheckThatTheSecondStartFulfils_Passes() => _scripts.RunAsync(
-        0, "drain && await; send _emulator/history/check/drained-without-force", "--sweep-only", "WRITE /v1/node/:id/drain#1:error");
+    [ToolsTheory("sh", "curl")]
+    [InlineData(0, "drain && await && check")]
+    [InlineData(1, "drain && await; check")]
+    [InlineData(1, "if drain; then await; fi; check | cat")]
+    public Task OwnCheckThatFails_IsExcusedNeitherByASecondStart_NorByTheExitCode(int code, string script) => _scripts.RunAsync(
+        code,
+        $"check() {{ send _emulator/history/check/drained-without-force; }}; {script}",
+        "--sweep-only",
+        "WRITE /v1/node/:id/drain#1:error");
 
     [ToolsFact("sh", "curl")]
     public Task PolledCheckThatWasUnmetBeforeTheFailure_Passes() => _scripts.RunAsync(

@@ -43,6 +43,12 @@ internal static class ScriptJudge
             return Fail($"{Exit(first)}, and stopped all allocations of {List(outages)}");
         }
 
+        // A pipe can hide the exit code of a check, and a second start can do the work that the check has missed.
+        if (UnmetOnlyIn(first, clean) is [var unmet, ..])
+        {
+            return Fail($"{Exit(first)}, and failed its check {unmet.Text}");
+        }
+
         if (first.Code != 0 || (clean.HasChanged && !first.HasChanged))
         {
             var verdict = second is null ? new(ScriptResult.NeedsSecondStart) : JudgeSecondStart(first, clean, second, cleanSecond);
@@ -62,15 +68,10 @@ internal static class ScriptJudge
 
     private static ScriptVerdict JudgeSecondStart(ScriptEnd first, ScriptEnd clean, ScriptEnd second, ScriptEnd? cleanSecond)
     {
-        // A script can poll a check, or fulfil it in its second start.
-        if (first.Code != 0 && UnmetOnlyIn(first, clean).Find(check => IsUnmetIn(second, check)) is { } unmet)
-        {
-            return Fail($"{Exit(first)}, and failed its check {unmet.Text}");
-        }
-
         var trouble = TroubleOf(second, clean);
+        var hasSucceeded = second.Code == 0 && UnmetOnlyIn(second, clean) is [];
         // The second start can withdraw a hint of the first one.
-        if ((trouble is null && second.Code == 0) || second.Mistakes.Intersect(first.Mistakes).Any())
+        if ((trouble is null && hasSucceeded) || second.Mistakes.Intersect(first.Mistakes).Any())
         {
             return PassUnlessStrict(first, second);
         }
@@ -92,11 +93,16 @@ internal static class ScriptJudge
             return Fail($"{exit}, and a second start {Exit(second)}, although it exits with 0 after the clean run");
         }
 
+        if (trouble is null && UnmetOnlyIn(second, cleanSecond).Find(check => !IsUnmetIn(first, check)) is { } late)
+        {
+            var finding = $"{exit}, and a second start failed its check {late.Text}";
+            var canStartTwice = cleanSecond.Code == 0 && TroubleOf(cleanSecond, clean) is null;
+            return canStartTwice ? Fail(finding) : new(ScriptResult.Passed, PrintableText.Escape(finding), CountsBothStarts);
+        }
+
         if (trouble is null)
         {
-            return UnmetOnlyIn(second, cleanSecond).Find(check => !IsUnmetIn(first, check)) is { Text: var late }
-                ? new(ScriptResult.Passed, PrintableText.Escape($"{exit}, and a second start failed its check {late}"), CountsBothStarts)
-                : Passed;
+            return Passed;
         }
 
         var left = Difference(first, clean) ?? "left the nodes and pools as the clean run does";
