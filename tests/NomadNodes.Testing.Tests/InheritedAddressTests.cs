@@ -156,6 +156,36 @@ public sealed class InheritedAddressTests : IAsyncLifetime
         Assert.Equal(Service.Places, service.Refused.Distinct().Order());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task StartService_GuardsAnAppThatTheServiceRunsItself(bool isBuiltEarlier)
+    {
+        var service = new Service(ShellsAddress);
+        var address = new TaskCompletionSource<Uri>(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        await Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(async run =>
+        {
+            var earlier = isBuiltEarlier ? Build() : null;
+            run.StartService(stop => ((IHost)(earlier ?? Build())).RunAsync(stop));
+            await GetAsync(await address.Task, "");
+            await service.ExecuteTask!;
+        }));
+        await service.Disposal;
+
+        Assert.Empty(_received);
+        Assert.Equal(Service.Places, service.Refused.Distinct().Order());
+
+        WebApplication Build()
+        {
+            var builder = WebApplication.CreateSlimBuilder();
+            service.AddTo(builder.WebHost.UseUrls("http://127.0.0.1:0"));
+            var app = builder.Build();
+            app.Lifetime.ApplicationStarted.Register(() => address.SetResult(new Uri(app.Urls.Single())));
+            return app;
+        }
+    }
+
     [Fact]
     public async Task StartService_LeavesTheTestUnguarded()
     {

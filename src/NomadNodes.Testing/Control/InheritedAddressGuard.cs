@@ -119,7 +119,10 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
         }
     }
 
-    /// <summary>Receives each request of <see cref="HttpClient"/> before it is sent. An exception fails the request.</summary>
+    /// <summary>
+    /// Receives each request of <see cref="HttpClient"/> before it is sent. An exception fails the request. It also finds the web
+    /// applications that a guarded service starts itself, whose hosts the fixture never sees.
+    /// </summary>
     private sealed class Observer : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
     {
         public void OnNext(DiagnosticListener value)
@@ -127,6 +130,10 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
             if (value.Name == "HttpHandlerDiagnosticListener")
             {
                 value.Subscribe(this, name => name == RequestEvent && Current.Value is not null);
+            }
+            else if (value.Name == "Microsoft.AspNetCore" && Current.Value is { } guard)
+            {
+                value.Subscribe(new EndpointObserver(guard), EndpointObserver.Observes);
             }
         }
 
