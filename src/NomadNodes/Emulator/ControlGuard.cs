@@ -72,7 +72,8 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
         {
             return (
                 403,
-                "The control API accepts requests from this machine only. Set Control:Access to any to open it to other machines.");
+                "The control API accepts requests from this machine only. To open it to other machines, set Control:Access to any, and "
+                    + "Control:Token to a secret. Without a token, everyone who reaches the server can change it and read its tokens.");
         }
 
         // Files without data, which a link on any page may open.

@@ -31,6 +31,17 @@ public sealed class GuardSettingsTests
             await StatusAsync(new ControlSettings(), address, headers: [("X-Forwarded-For", "127.0.0.1"), ("X-Real-IP", "127.0.0.1")]));
     }
 
+    [Fact]
+    public async Task Loopback_AdvisesAnyAccess_OnlyWithAToken()
+    {
+        using var body = new MemoryStream();
+        var context = new DefaultHttpContext { Response = { Body = body } };
+
+        await new ControlGuard(new ServerSettings()).InvokeAsync(context, _ => Task.CompletedTask);
+
+        Assert.Matches("Control:Access to any, and Control:Token to a secret", System.Text.Encoding.UTF8.GetString(body.ToArray()));
+    }
+
     [Theory]
     [InlineData("10.0.0.1")]
     [InlineData("2001:db8::1")]
