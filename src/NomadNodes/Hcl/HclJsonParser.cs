@@ -29,7 +29,8 @@ internal sealed class HclJsonParser(HclLexer lexer)
                 break;
             }
 
-            var value = ReadValue(token, depth)
+            // A label stands for an object, and is copied to each block inside it.
+            var value = ReadValue(token, depth + keys.Count - 1)
                 ?? throw new HclSyntaxException($"Expected object value, got unknown token: {token.Position} {token.GoName} {token.Text}");
             fields.Add(new HclItem(keys, value));
         }
@@ -73,10 +74,10 @@ internal sealed class HclJsonParser(HclLexer lexer)
     }
 
     /// <summary>Returns null if no value begins with the token. HCL: <c>null</c> is an empty string.</summary>
-    /// <param name="depth">The number of objects and lists around the value.</param>
+    /// <param name="depth">The number of objects, lists and labels around the value.</param>
     private HclNode? ReadValue(HclToken token, int depth) => token switch
     {
-        { Text: "{" or "[" } when depth == HclParser.MaxDepth => throw new HclSyntaxException("nested too deep"),
+        { Text: "{" or "[" } when depth >= HclParser.MaxDepth => throw new HclSyntaxException("nested too deep"),
         { Text: "{" } => new HclObject(default, ReadFields(depth + 1)),
         { Text: "[" } => new HclList(default, ReadElements(depth + 1)),
         { Kind: HclTokenKind.End or HclTokenKind.Punctuation } => null,

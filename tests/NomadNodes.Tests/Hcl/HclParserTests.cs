@@ -107,6 +107,13 @@ public sealed class HclParserTests
         Assert.Contains(error, HclText.Of(head + string.Concat(Enumerable.Repeat(repeated, 100_000))));
 
     [Theory]
+    [InlineData(499, "{}", true)]
+    [InlineData(500, "{}", false)]
+    [InlineData(500, "[{}]", false)]
+    public void ParseOfJson_CountsLabelsAsLevels(int keys, string value, bool isValid) =>
+        Assert.Equal(isValid, HclParser.TryParse($"{{{string.Concat(Enumerable.Repeat("\"a\" ", keys))}: {value}}}", out _, out _));
+
+    [Theory]
     [InlineData("a {", "")]
     [InlineData("{\"a\": ", "1")]
     public void Parse_AcceptsUpTo500Levels(string opening, string value)
