@@ -34,6 +34,27 @@ public sealed class LeftBehindTests
         Assert.DoesNotContain("is still ineligible", await ExplainAsync(client), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("eligibility", """{"Eligibility": "eligible"}""")]
+    [InlineData("drain", """{"MarkEligible": true}""")]
+    public async Task NodeThatWasEligibleSinceItsDrain_IsNotNamed_UntilItsNextDrain(string call, string body)
+    {
+        const string Drain = """{"DrainSpec": {"Deadline": -1}}""";
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        var node = $"/v1/node/{(await nomad.Nodes.AddAsync()).ID}";
+        await PutAsync(client, $"{node}/drain", Drain);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        await PutAsync(client, $"{node}/{call}", body);
+        await PutAsync(client, $"{node}/eligibility", """{"Eligibility": "ineligible"}""");
+        Assert.DoesNotContain("is still ineligible", await ExplainAsync(client), StringComparison.Ordinal);
+
+        await PutAsync(client, $"{node}/drain", Drain);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+        Assert.Contains("is still ineligible", await ExplainAsync(client), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task PlannedFailure_IsNamed_UntilItIsRemoved()
     {

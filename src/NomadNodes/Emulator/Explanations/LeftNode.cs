@@ -4,7 +4,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>A node whose drain is complete, and that is neither eligible again nor removed.</summary>
+/// <summary>A node whose drain is complete, and that has neither been eligible since nor been removed.</summary>
 /// <param name="ID">The node's ID.</param>
 /// <param name="Name">The node's name.</param>
 /// <param name="Status">The node's status.</param>
@@ -17,7 +17,7 @@ internal sealed record LeftNode(string ID, string Name, string Status, bool Off,
     public static IEnumerable<LeftNode> AllOf(Snapshot state, NodeAgentStates agents) =>
         from node in state.Nodes.Rows.Records()
         where node is { DrainStrategy: null, LastDrain.Status: DrainStatus.Complete, SchedulingEligibility: NodeEligibility.Ineligible }
-        where node.ModifyIndex > node.CreateIndex
+        where node.ModifyIndex > node.CreateIndex && !NodeEvents.HasEligibilityChangedSinceDrain(node.Events ?? [])
         let id = UuidKey.Of(node.ID)
         let end = node.LastDrain!.UpdatedAt.ToDateTimeOffset()
         select new LeftNode(node.ID, node.Name, node.Status, agents.Of(id).IsOff, end, [.. JobsOn(state, id)]);

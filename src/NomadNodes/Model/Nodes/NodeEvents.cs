@@ -5,6 +5,8 @@ internal static class NodeEvents
 {
     private const string Cluster = "Cluster";
     private const string Drain = "Drain";
+    private const string CompleteMessage = "Node drain complete";
+    private const string MarkedAsPrefix = "Node marked as ";
     private const string MissedMessage = "Node heartbeat missed";
 
     private static readonly Dictionary<string, string> DeadlineReached = new(StringComparer.Ordinal) { ["deadline_reached"] = "true" };
@@ -25,7 +27,7 @@ internal static class NodeEvents
     internal static bool IsHeartbeatMissed(NodeEvent one) => one is { Message: MissedMessage, Subsystem: Cluster };
 
     internal static NodeEvent MarkedAs(string eligibility, Timestamp at, ulong index)
-        => New($"Node marked as {eligibility} for scheduling", Cluster, at, index);
+        => New($"{MarkedAsPrefix}{eligibility} for scheduling", Cluster, at, index);
 
     internal static NodeEvent DrainSet(Timestamp at, ulong index) => New("Node drain strategy set", Drain, at, index);
 
@@ -39,12 +41,18 @@ internal static class NodeEvents
     /// <param name="deadlineReached">Whether the remaining allocations were stopped, at the deadline or at the beginning.</param>
     internal static NodeEvent DrainComplete(Timestamp at, ulong index, bool deadlineReached)
     {
-        var complete = New("Node drain complete", Drain, at, index);
+        var complete = New(CompleteMessage, Drain, at, index);
         return deadlineReached ? complete with { Details = DeadlineReached } : complete;
     }
 
     /// <summary>Gets whether the event is the end of a drain whose remaining allocations were stopped.</summary>
     internal static bool IsDeadlineReached(NodeEvent one) => DeadlineReached.All(detail => one.Details?.Contains(detail) == true);
+
+    /// <summary>Nomad: the endpoint for the eligibility adds its event only if the value changes.</summary>
+    internal static bool HasEligibilityChangedSinceDrain(IEnumerable<NodeEvent> events) => events
+        .Reverse()
+        .TakeWhile(one => one is not { Message: CompleteMessage, Subsystem: Drain })
+        .Any(one => one.Subsystem == Cluster && one.Message.StartsWith(MarkedAsPrefix, StringComparison.Ordinal));
 
     internal static IReadOnlyList<NodeEvent> Append(IReadOnlyList<NodeEvent>? events, params ReadOnlySpan<NodeEvent> added)
     {
