@@ -190,7 +190,7 @@ public sealed class NodesHandle
         TimeSpan readyAfter = default,
         IReadOnlyDictionary<string, string>? meta = null,
         CancellationToken cancellationToken = default) =>
-        SendRebootAsync(id, byService: null, joinAfter, readyAfter, meta, cancellationToken);
+        SendRebootAsync(id, byService: null, joinAfter, readyAfter, meta, extraAttributes: null, cancellationToken);
 
     /// <summary>Turns the machine off and on, and says who has ordered it. It returns at once.</summary>
     /// <param name="id">The node's ID.</param>
@@ -214,7 +214,32 @@ public sealed class NodesHandle
         TimeSpan readyAfter = default,
         IReadOnlyDictionary<string, string>? meta = null,
         CancellationToken cancellationToken = default) =>
-        SendRebootAsync(id, byService, joinAfter, readyAfter, meta, cancellationToken);
+        SendRebootAsync(id, byService, joinAfter, readyAfter, meta, extraAttributes: null, cancellationToken);
+
+    /// <summary>Turns the machine off and on, and lets it come back with other attributes. It returns at once.</summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="extraAttributes">
+    /// The attributes that are added or changed when the node joins again, such as <c>kernel.version</c>. The others stay.
+    /// </param>
+    /// <param name="byService">True in a fake cloud, false for a failure that the test injects, or null if that is not known.</param>
+    /// <param name="joinAfter">The time on the cluster's clock for which the machine is off.</param>
+    /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
+    /// <param name="meta">The new static metadata, or null to keep it.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <exception cref="ArgumentOutOfRangeException">A time is negative.</exception>
+    [OverloadResolutionPriority(-2)] // The literal default as the second argument means joinAfter.
+    public Task<NomadAgent> RebootAsync(
+        string id,
+        IReadOnlyDictionary<string, string> extraAttributes,
+        bool? byService = null,
+        TimeSpan joinAfter = default,
+        TimeSpan readyAfter = default,
+        IReadOnlyDictionary<string, string>? meta = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(extraAttributes);
+        return SendRebootAsync(id, byService, joinAfter, readyAfter, meta, extraAttributes, cancellationToken);
+    }
 
     /// <summary>
     /// Sets a value of the node's dynamic metadata, as <c>nomad node meta apply</c> does. It outlasts a reboot. With a
@@ -327,11 +352,13 @@ public sealed class NodesHandle
         TimeSpan joinAfter,
         TimeSpan readyAfter,
         IReadOnlyDictionary<string, string>? meta,
+        IReadOnlyDictionary<string, string>? extraAttributes,
         CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(joinAfter, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfLessThan(readyAfter, TimeSpan.Zero);
-        var request = LinkJson.NodeOf(new { JoinAfter = joinAfter, ReadyAfter = readyAfter, Meta = meta, ByService = byService });
+        var request = LinkJson.NodeOf(
+            new { JoinAfter = joinAfter, ReadyAfter = readyAfter, Meta = meta, ExtraAttributes = extraAttributes, ByService = byService });
         return _link.PutAsync<NomadAgent>(ControlPathOf(id) + "/reboot", request, cancellationToken);
     }
 

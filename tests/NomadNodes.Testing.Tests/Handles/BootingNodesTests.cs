@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests.Handles;
@@ -54,6 +55,27 @@ public sealed class BootingNodesTests
 
         async Task<IEnumerable<string>> MetaAsync() =>
             (await nomad.Nodes.GetAsync(node.ID)).Meta.Select(pair => $"{pair.Key}={pair.Value}").Order();
+    }
+
+    [Fact]
+    public async Task Reboot_ChangesAttributes_WhenTheNodeJoins_AlsoAfterARestore()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await nomad.Nodes.AddAsync(n => n.WithExtraAttribute("kernel.version", "6.1"));
+        var kernel = new Dictionary<string, string> { ["kernel.version"] = "6.12" };
+        await nomad.Jobs.RegisterAsync("new-kernel", j => j.With(
+            "Constraints", JsonNode.Parse("""[{"LTarget": "${attr.kernel.version}", "Operand": "=", "RTarget": "6.12"}]""")));
+
+        await nomad.Nodes.RebootAsync(node.ID, byService: false, joinAfter: Minute, extraAttributes: kernel);
+        await nomad.Snapshots.SaveAsync("off");
+        await nomad.Clock.AdvanceAsync(2 * Minute);
+        await nomad.Snapshots.RestoreAsync("off");
+
+        Assert.Equal("6.1", (await nomad.Nodes.GetAsync(node.ID)).Attributes["kernel.version"]);
+        await nomad.Clock.AdvanceAsync(2 * Minute);
+        var attributes = (await nomad.Nodes.GetAsync(node.ID)).Attributes;
+        Assert.Equal(("6.12", node.Attributes.Count), (attributes["kernel.version"], attributes.Count));
+        Assert.Equal(node.ID, Assert.Single(await nomad.Jobs.AllocationsAsync("new-kernel")).NodeID);
     }
 
     [Fact]

@@ -175,6 +175,7 @@ public sealed class MachineLifeTests : MachineTest
     [InlineData("""{"ReadyAfter": "8761h"}""", "ReadyAfter: is not a duration")]
     [InlineData("""{"Name": "other"}""", "Name: is not a known member")]
     [InlineData("""{"Meta": ["a"]}""", "Meta: has the wrong type")]
+    [InlineData("""{"ExtraAttributes": {"kernel.version": 6}}""", "ExtraAttributes")]
     [InlineData("[]", "The body is not a JSON object")]
     public async Task Reboot_WithAWrongBody_ChangesNothing(string body, string error)
     {

@@ -117,11 +117,12 @@ internal static class NodeControlDocs
     public static readonly EndpointDoc Reboot = ControlDocs.Node(
         "Reboot a node's machine",
         "The machine is off for JoinAfter, such as 90s. Then its node is initializing for ReadyAfter, and then ready. It keeps its ID, "
-            + "name, pool, metadata and eligibility. Meta replaces its static metadata.",
+            + "name, pool, metadata and eligibility. Meta replaces its static metadata, and ExtraAttributes are added to its attributes.",
         new BodyDoc(
-            "The times of the boot, the new static metadata, and ByService. All are optional. " + ByService,
+            "The times of the boot, the new static metadata, the changed attributes, and ByService. All are optional. " + ByService,
             new Example(
-                """{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {"kernel": "6.12"}, "ByService": false}""", typeof(RebootRequest)),
+                """{"JoinAfter": "90s", "ReadyAfter": "10s", "ExtraAttributes": {"kernel.version": "6.12"}, "ByService": false}""",
+                typeof(RebootRequest)),
             Required: false),
         ControlDocs.Response("The client.", View)) with
     {

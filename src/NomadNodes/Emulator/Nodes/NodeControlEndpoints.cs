@@ -74,8 +74,11 @@ internal static class NodeControlEndpoints
         (await agents.TerminateAsync(node.Key, body.Value.ByService)).ToResult();
 
     private static async Task<ControlResult<NodeAgentResponse>> RebootAsync(
-        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents) =>
-        (await agents.RebootAsync(node.Key, body.Value.Times, body.Value.Meta, body.Value.ByService)).ToResult(NodeAgentResponse.Of);
+        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents)
+    {
+        var (times, meta, attributes, byService) = body.Value;
+        return (await agents.RebootAsync(node.Key, times, meta, byService, attributes)).ToResult(NodeAgentResponse.Of);
+    }
 
     private static async Task<ControlResult<IndexResponse>> RemoveAsync(NodeId node, NodeAgents agents) =>
         (await agents.RemoveAsync(node.Key)).ToResult();

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
@@ -8,14 +9,18 @@ namespace NomadNodes.Emulator;
 /// <summary>The body of PUT /_emulator/node/:id/reboot: <c>{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {…}}</c>.</summary>
 /// <param name="Times">The times of the boot. A missing one is zero.</param>
 /// <param name="Meta">The new static metadata, or null to keep it.</param>
+/// <param name="ExtraAttributes">The attributes that are added or changed, or null.</param>
 /// <param name="ByService">True if the tested service has ordered the reboot, and false if it is the test's own trouble.</param>
-internal sealed record RebootRequest(BootTimes Times, IReadOnlyDictionary<string, string>? Meta, bool? ByService)
+internal sealed record RebootRequest(
+    BootTimes Times, IReadOnlyDictionary<string, string>? Meta, IReadOnlyDictionary<string, string>? ExtraAttributes, bool? ByService)
     : IControlRequest<RebootRequest>
 {
-    private static readonly string[] Members = [.. BootMembers.Names, nameof(Meta), nameof(ByService)];
+    private static readonly string[] Members = [.. BootMembers.Names, nameof(Meta), nameof(ExtraAttributes), nameof(ByService)];
 
     public static RebootRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
-        body.IsEmpty ? new RebootRequest(BootTimes.None, Meta: null, ByService: null) : CheckedJson.Parse(body, errors, Read);
+        body.IsEmpty
+            ? new RebootRequest(BootTimes.None, Meta: null, ExtraAttributes: null, ByService: null)
+            : CheckedJson.Parse(body, errors, Read);
 
     private static RebootRequest? Read(JsonElement root, DocumentErrors errors)
     {
@@ -33,12 +38,15 @@ internal sealed record RebootRequest(BootTimes Times, IReadOnlyDictionary<string
             return null;
         }
 
-        // The metadata has the rules and the errors that it has in a registration.
-        var node = CheckedJson.Read(MetaOf(root), ModelJson.Default.Node, "", errors);
-        return new RebootRequest(new BootTimes(boot.JoinAfter ?? TimeSpan.Zero, boot.ReadyAfter ?? TimeSpan.Zero), node?.Meta, byService);
+        // Both maps have the rules and the errors that they have in a registration.
+        var meta = CheckedJson.Read(Only(nameof(Meta), root), ModelJson.Default.Node, "", errors)?.Meta;
+        var attributes = DocumentNode.Complete(new Node(), Only(nameof(ExtraAttributes), root), "", errors).Attributes;
+        var times = new BootTimes(boot.JoinAfter ?? TimeSpan.Zero, boot.ReadyAfter ?? TimeSpan.Zero);
+        return new RebootRequest(times, meta, attributes, byService);
     }
 
-    private static JsonElement MetaOf(JsonElement root) => CheckedJson.FindMember(root, nameof(Meta)) is { } meta
-        ? JsonElement.Parse([.. "{\"Meta\":"u8, .. JsonMarshal.GetRawUtf8Value(meta), .. "}"u8])
+    /// <summary>Returns an object with at most this one field.</summary>
+    private static JsonElement Only(string name, JsonElement root) => CheckedJson.FindMember(root, name) is { } value
+        ? JsonElement.Parse([.. Encoding.UTF8.GetBytes($"{{\"{name}\":"), .. JsonMarshal.GetRawUtf8Value(value), .. "}"u8])
         : JsonElement.Parse("{}");
 }

@@ -9,8 +9,14 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
 {
     /// <summary>Reboots the machine of a known node, or one that is still to join, with the configuration that it has.</summary>
     /// <param name="meta">The new static metadata, or null to keep it.</param>
+    /// <param name="extraAttributes">The attributes that are added or changed, or null.</param>
     public void Reboot(
-        WriteTransaction write, UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta, bool? byService = null)
+        WriteTransaction write,
+        UuidKey id,
+        BootTimes times,
+        IReadOnlyDictionary<string, string>? meta,
+        bool? byService = null,
+        IReadOnlyDictionary<string, string>? extraAttributes = null)
     {
         var agent = states.Of(id);
         var planned = (agent.Phase as AgentPhase.Off)?.Boot?.Node;
@@ -19,6 +25,12 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
         if (meta is not null)
         {
             layers = layers.Reconfigured(meta);
+        }
+
+        if (extraAttributes is not null)
+        {
+            var attributes = extraAttributes.UnionBy(node.Attributes ?? CompactMap<string>.Empty, pair => pair.Key, StringComparer.Ordinal);
+            node = node with { Attributes = attributes.ToDictionary(StringComparer.Ordinal) };
         }
 
         // Nomad: an agent that starts does not know what the servers have set. A node that they still have keeps it.

@@ -125,8 +125,12 @@ internal sealed class NodeAgents(
     /// <summary>Turns a machine off and on.</summary>
     /// <param name="meta">The new static metadata, or null to keep it.</param>
     public Task<Outcome<NodeAgentView>> RebootAsync(
-        UuidKey id, BootTimes times, IReadOnlyDictionary<string, string>? meta, bool? byService = null) =>
-        ChangeAgentAsync(id, write => machines.Reboot(write, id, times, meta, byService));
+        UuidKey id,
+        BootTimes times,
+        IReadOnlyDictionary<string, string>? meta,
+        bool? byService = null,
+        IReadOnlyDictionary<string, string>? extraAttributes = null) =>
+        ChangeAgentAsync(id, write => machines.Reboot(write, id, times, meta, byService, extraAttributes));
 
     /// <summary>
     /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins.
