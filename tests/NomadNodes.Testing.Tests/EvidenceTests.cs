@@ -39,6 +39,31 @@ public sealed class EvidenceTests
     }
 
     [Fact]
+    public async Task Count_ThatDroppedRequestsCouldRaise_IsALowerBound()
+    {
+        await using var nomad =
+            await NomadServer.StartAsync(o => o.Adjust = s => s with { Journal = new JournalSettings { Capacity = 2 } });
+        using var client = nomad.CreateClient();
+        await Task.WhenAll(Enumerable.Range(0, 3).Select(_ => client.GetAsync("/v1/nodes")));
+
+        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 1));
+
+        Assert.Contains("but found 2 or more:", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Request_HasTheTimeOfTheCluster()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
+
+        await client.GetAsync("/v1/nodes");
+
+        Assert.Equal(nomad.Clock.Provider.GetUtcNow(), Assert.Single(await nomad.Requests.ListAsync()).ClusterTime);
+    }
+
+    [Fact]
     public async Task Assertion_OnABodyThatWasCut_Throws()
     {
         await using var nomad = await NomadServer.StartAsync();

@@ -11,6 +11,9 @@ public sealed record RecordedRequest
     /// <summary>Gets the time of arrival, in real time.</summary>
     public DateTimeOffset Time { get; init; }
 
+    /// <summary>Gets the time of arrival on the cluster's clock. Use it to check the pauses of a service that follows that clock.</summary>
+    public DateTimeOffset ClusterTime { get; init; }
+
     /// <summary>Gets the HTTP method.</summary>
     public string Method { get; init; } = "";
 

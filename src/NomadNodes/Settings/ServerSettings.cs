@@ -294,8 +294,14 @@ public sealed record EventSettings
 /// <summary>The settings of the request journal (GET /_emulator/requests).</summary>
 public sealed record JournalSettings
 {
-    /// <summary>Gets the maximum number of stored requests. With 0, the journal is disabled.</summary>
-    public int Capacity { get; init; } = 1000;
+    /// <summary>
+    /// Gets the maximum number of stored requests. With 0, the journal is disabled. If it is not set, the journal keeps 10,000 requests, or
+    /// as many as fit into 64 MB, but at least 1,000.
+    /// </summary>
+    public int Capacity { get => GivenCapacity ?? 10_000; init => GivenCapacity = value; }
+
+    /// <summary>Gets the capacity if it was set. The size of the requests then has no effect.</summary>
+    internal int? GivenCapacity { get; init; }
 }
 
 /// <summary>The settings of the history of a run (GET /_emulator/history).</summary>

@@ -42,7 +42,7 @@ public static class SettingsBinder
             Clock = BindClock(reader, defaults.Clock),
             Seeds = new SeedSettings { Directory = reader.Text("Seeds:Directory", defaults.Seeds.Directory) },
             Events = new EventSettings { BufferSize = ToInt(reader.Number("Events:BufferSize", defaults.Events.BufferSize)) },
-            Journal = new JournalSettings { Capacity = ToInt(reader.Number("Journal:Capacity", defaults.Journal.Capacity)) },
+            Journal = new JournalSettings { GivenCapacity = reader.NumberOrNull("Journal:Capacity") is { } given ? ToInt(given) : null },
             History = new HistorySettings { Capacity = ToInt(reader.Number("History:Capacity", defaults.History.Capacity)) },
             Acl = new AclSettings { Enabled = reader.Switch("Acl:Enabled", defaults.Acl.Enabled) },
             Integrations = new IntegrationSettings

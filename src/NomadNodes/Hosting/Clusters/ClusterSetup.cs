@@ -96,7 +96,11 @@ internal static class ClusterSetup
     private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
         .AddSingleton(static root =>
             new RouteNames(() => root.Get<EndpointDataSource>().Endpoints is [_, ..] own ? own : SharedPipeline.Endpoints))
-        .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time) { Secrets = cluster.Get<UrlSecrets>() })
+        .AddScoped(cluster => new RequestJournal(cluster.Settings().Journal.Capacity, server.Time)
+        {
+            Secrets = cluster.Get<UrlSecrets>(),
+            LimitsSize = cluster.Settings().Journal.GivenCapacity is null,
+        })
         .AddScoped(static cluster => new FaultRules(cluster.Get<SeededRandom>().Fraction, cluster.Get<SimulatedClock>())
         {
             Applied = cluster.Get<Disturbances>().NoteApplied,

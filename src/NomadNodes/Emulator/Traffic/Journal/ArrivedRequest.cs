@@ -25,6 +25,21 @@ internal readonly record struct ArrivedRequest(
     /// <summary>Gets whether the journal has not stored the end of the target.</summary>
     public bool IsCut => Target.Length >= RequestJournal.LongestTarget;
 
+    /// <summary>Gets the bytes of the target and the headers.</summary>
+    public int Size
+    {
+        get
+        {
+            var length = Target.Length;
+            foreach (var (name, values) in Headers)
+            {
+                length += name.Length + RequestHeaders.LengthOf(values);
+            }
+
+            return length * sizeof(char);
+        }
+    }
+
     /// <summary>Gets whether the headers say that a body follows. The server does not wait for one that the endpoint ignores.</summary>
     public bool AnnouncesBody
     {
@@ -105,7 +120,7 @@ internal static class RequestHeaders
     private static StringValues Shown(string name, string token) =>
         token.Length > 0 && name.Equals("X-Nomad-Token", StringComparison.OrdinalIgnoreCase) ? token : Redacted;
 
-    private static int LengthOf(in StringValues values)
+    public static int LengthOf(in StringValues values)
     {
         var length = 0;
         for (var i = 0; i < values.Count; i++)

@@ -13,6 +13,9 @@ internal sealed class DroppedRequests
 
     public long Count { get; private set; }
 
+    /// <summary>Gets or sets whether some were dropped because of the size of the requests, and not because of their number.</summary>
+    public bool IsDueToSize { get; set; }
+
     public void Add(JournalEntry entry)
     {
         Count++;

@@ -23,16 +23,20 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     private volatile int _status = None;
     private long _duration = None;
 
-    // The time is stored as ticks, because every entry has this field, and a nullable date needs three times the memory.
+    // The times are stored as ticks, because every entry has these fields, and a date needs two or three times the memory.
+    private readonly long _clusterTicks;
     private long _watchEndTicks = None;
 
     /// <summary>Gets or sets the sequence number. Requests are numbered from 1.</summary>
     public long Sequence { get; set; }
 
+    /// <summary>Gets or sets the bytes that the journal has counted for this entry.</summary>
+    public int Size { get; set; }
+
     public ArrivedRequest Request => request;
 
     /// <summary>Gets the time of the arrival on the cluster's clock.</summary>
-    public DateTimeOffset ClusterTime { get; init; }
+    public DateTimeOffset ClusterTime { get => new(_clusterTicks, TimeSpan.Zero); init => _clusterTicks = value.UtcTicks; }
 
     /// <summary>Gets or sets the name of the fault rule that applies, or null.</summary>
     public string? Fault { get; set; }
@@ -69,8 +73,8 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     /// <param name="body">The body, which must not change afterwards.</param>
     public void Take(ReadOnlyMemory<byte> body)
     {
-        _body = JournalBody.Of(body);
-        _journal?.NotifyWaiters();
+        var stored = _body = JournalBody.Of(body);
+        _journal?.NoteBody(this, stored.Bytes.Length);
     }
 
     /// <summary>Records the status and the index immediately before the response is sent.</summary>

@@ -31,8 +31,9 @@ internal static class MissedRequests
         return [$"{result}{dropped} {Extent(page.Entries.Count, "nearest")}", .. nearest];
     }
 
-    public static string Dropped(RequestJournal journal, JournalPage page) =>
-        $"The journal has dropped {Requests(page.Dropped)}, because Journal:Capacity is {journal.Capacity}.";
+    public static string Dropped(RequestJournal journal, JournalPage page) => page.HasDroppedForSize
+        ? $"The journal has dropped {Requests(page.Dropped)}, because it keeps only 64 MB unless Journal:Capacity is set."
+        : $"The journal has dropped {Requests(page.Dropped)}, because Journal:Capacity is {journal.Capacity}.";
 
     public static string Describe(JournalEntry entry)
     {

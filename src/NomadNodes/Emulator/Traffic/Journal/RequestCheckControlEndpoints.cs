@@ -45,7 +45,8 @@ internal static class RequestCheckControlEndpoints
         var result = $"Expected {(object?)count ?? "at least 1"} request(s) {query.Describe()}, but found {found}";
         if (found > count)
         {
-            return checks.Fail(request, [$"{result}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
+            var more = journal.FindDropped(query) is null ? "" : " or more";
+            return checks.Fail(request, [$"{result}{more}:", .. page.Entries.Take(MissedRequests.Shown).Select(MissedRequests.Describe)]);
         }
 
         // Further requests cannot change that there is at least one.

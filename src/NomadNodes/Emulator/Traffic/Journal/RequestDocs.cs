@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 internal static class RequestDocs
 {
     private const string Found =
-        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms", "Route": "/v1/node/:id/drain"}], "Last": 1, "Dropped": 0}""";
+        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms", "Route": "/v1/node/:id/drain", "ClusterTime": "2026-01-01T00:10:00+00:00"}], "Last": 1, "Dropped": 0}""";
 
     private const string Evidence = """
         A request that was redacted or cut off can make the result unknown, too. Raise `Journal:Capacity`, or use `after`.
@@ -54,7 +54,7 @@ internal static class RequestDocs
         Details = """
             * `Sequence` counts the requests from 1, also across resets. `Last` is the newest one; send it as `after` to see only new
               requests. `Dropped` counts the requests that did not fit into the journal.
-            * `Time` and `Duration` are real time.
+            * `ClusterTime` is the arrival on the cluster's clock. `Time` and `Duration` are real time.
             * `Route` is the path with a name in place of its variable part. It is empty for a path that the API does not have.
             * The journal keeps 8 KB of the request target, and 100 headers of 16 KB in total.
             * `Body` is the part that the server has read, up to 64 KB. `BodyTruncated` is true if there was more. A `pointer` matches names

@@ -15,15 +15,23 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     // Longer request targets are truncated. They are not useful, and can have a length of a megabyte.
     public const int LongestTarget = 8 * 1024;
 
+    // With a limited size, the journal still keeps this many requests, and has room for their longest bodies.
+    private const int FewestEntries = 1000;
+    private const long MaxSize = FewestEntries * JournalBody.Limit;
+
     private readonly Lock _lock = new();
     private readonly JournalEntry?[] _ring = new JournalEntry?[capacity];
     private TaskCompletionSource? _change;
     private long _first = 1;
     private long _last;
+    private long _size;
     private DroppedRequests _dropped = new();
     private bool _isEnded;
 
     public int Capacity => capacity;
+
+    /// <summary>Gets whether large requests make the journal drop entries before it has reached its capacity.</summary>
+    public bool LimitsSize { get; init; }
 
     /// <summary>Gets what removes secrets from the texts of errors.</summary>
     public UrlSecrets Secrets { get; init; } = UrlSecrets.None;
@@ -52,7 +60,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         {
             Route = route,
         };
-        var entry = new JournalEntry(this, request, context.Response) { Fault = fault, ClusterTime = clusterTime };
+        var entry = new JournalEntry(this, request, context.Response) { Fault = fault, ClusterTime = clusterTime, Size = request.Size };
         context.Response.OnStarting(
             static entry =>
             {
@@ -132,6 +140,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
                 foreach (var entry in earlier.Entries)
                 {
                     _ring[entry.Sequence % capacity] = entry;
+                    _size += entry.Size;
                 }
             }
         }
@@ -144,6 +153,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         {
             Array.Clear(_ring);
             _first = _last + 1;
+            _size = 0;
             _dropped = new DroppedRequests();
         }
     }
@@ -154,6 +164,23 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         lock (_lock)
         {
             _isEnded = true;
+        }
+
+        NotifyWaiters();
+    }
+
+    /// <summary>Counts the body of an entry, which arrives after the entry was added.</summary>
+    public void NoteBody(JournalEntry entry, int length)
+    {
+        var size = entry.Request.Size + length;
+        lock (_lock)
+        {
+            if (entry.Sequence >= _first)
+            {
+                _size += size - entry.Size;
+                entry.Size = size;
+                DropWhileTooLarge();
+            }
         }
 
         NotifyWaiters();
@@ -179,15 +206,32 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         lock (_lock)
         {
             entry.Sequence = ++_last;
-            ref var place = ref _ring[_last % capacity];
             if (_last - _first >= capacity)
             {
-                _dropped.Add(place!);
-                _first++;
+                DropOldest();
             }
 
-            place = entry;
+            _ring[_last % capacity] = entry;
+            _size += entry.Size;
+            DropWhileTooLarge();
         }
+    }
+
+    private void DropWhileTooLarge()
+    {
+        while (LimitsSize && _size > MaxSize && _last - _first >= FewestEntries)
+        {
+            DropOldest();
+            _dropped.IsDueToSize = true;
+        }
+    }
+
+    private void DropOldest()
+    {
+        ref var oldest = ref _ring[_first++ % capacity];
+        _dropped.Add(oldest!);
+        _size -= oldest!.Size;
+        oldest = null;
     }
 
     private Task NextChange()
@@ -207,7 +251,7 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
                 entries[i] = _ring[(_first + i) % capacity]!;
             }
 
-            return (entries, new JournalPage([], _first, _last, _dropped.Count, _isEnded));
+            return (entries, new JournalPage([], _first, _last, _dropped.Count, _isEnded) { HasDroppedForSize = _dropped.IsDueToSize });
         }
     }
 
@@ -219,4 +263,8 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
 /// <param name="Last">The sequence number of the latest request, even if it is no longer in the journal.</param>
 /// <param name="Dropped">The number of entries that were removed because the journal was full.</param>
 /// <param name="IsEnded">Whether the server is stopping.</param>
-internal sealed record JournalPage(IReadOnlyList<JournalEntry> Entries, long First, long Last, long Dropped, bool IsEnded);
+internal sealed record JournalPage(IReadOnlyList<JournalEntry> Entries, long First, long Last, long Dropped, bool IsEnded)
+{
+    /// <inheritdoc cref="DroppedRequests.IsDueToSize"/>
+    public bool HasDroppedForSize { get; init; }
+}

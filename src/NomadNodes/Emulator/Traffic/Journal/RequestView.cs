@@ -26,7 +26,8 @@ internal sealed record RequestView(
     string Error,
     ulong? Index,
     string? Duration,
-    string Route)
+    string Route,
+    DateTimeOffset ClusterTime)
 {
     public static RequestView Of(JournalEntry entry, RequestJournal journal)
     {
@@ -48,7 +49,8 @@ internal sealed record RequestView(
             entry.Error ?? "",
             ulong.TryParse(entry.Index, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : null,
             duration is { } time ? DurationText.Of(time) : null,
-            request.Route);
+            request.Route,
+            entry.ClusterTime);
     }
 
     // Names that differ only in letter case belong to the same header.

@@ -141,8 +141,8 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("?count=0", "count: '0' is not a whole number between 1 and 1000.")]
-    [InlineData("?count=1001", "count: '1001' is not a whole number between 1 and 1000.")]
+    [InlineData("?count=0", "count: '0' is not a whole number between 1 and 10000.")]
+    [InlineData("?count=10001", "count: '10001' is not a whole number between 1 and 10000.")]
     [InlineData("?timeout=2h", "timeout: '2h' is not a valid duration. Use 0s to 1h, such as 500ms or 30s.")]
     [InlineData("?timeout=5", "timeout: '5' is not a valid duration. Use 0s to 1h, such as 500ms or 30s.")]
     [InlineData("?status=600", "status: '600' is not a whole number between 0 and 599.")]
