@@ -33,7 +33,8 @@ internal sealed record SweptServer(ServerApp App, ServerOptions Options, Command
 
     public SweepView View(SweepPlan plan, MistakeRules rules)
     {
-        var seen = Options.Sweep.View(plan.Failures, plan.Depth, App.Cluster.Get<RunStory>(), new(Options.Warnings, Options.Hints));
+        var mistakes = new WarningLists(Options.Warnings, Options.Hints, Options.NotImplemented);
+        var seen = Options.Sweep.View(plan.Failures, plan.Depth, App.Cluster.Get<RunStory>(), mistakes);
         return seen with { Mistakes = [.. seen.Mistakes.Where(mistake => !rules.Allowed.Contains(mistake.Kind))] };
     }
 

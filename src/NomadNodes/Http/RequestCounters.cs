@@ -7,7 +7,8 @@ namespace NomadNodes.Http;
 
 /// <summary>Counts the requests of a cluster and the unknown paths. This type is thread-safe.</summary>
 /// <param name="secrets">Removes secrets from the paths.</param>
-internal sealed class RequestCounters(UrlSecrets secrets) : IStatefulService
+/// <param name="observer">Learns of each request for a missing feature.</param>
+internal sealed class RequestCounters(UrlSecrets secrets, INotImplementedObserver observer) : IStatefulService
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -37,8 +38,15 @@ internal sealed class RequestCounters(UrlSecrets secrets) : IStatefulService
     /// <param name="query">The parameter that needs the feature, with a question mark, if the path alone does not.</param>
     public ApiError Refuse(HttpContext context, string feature, string query = "")
     {
-        CountUnknown(context, query);
+        CountNotImplemented(context, feature, query);
         return RequestErrors.NotImplemented(feature);
+    }
+
+    /// <summary>Counts such a request, whose error has another text.</summary>
+    public void CountNotImplemented(HttpContext context, string feature, string query = "")
+    {
+        CountUnknown(context, query);
+        observer.OnNotImplemented(context, feature);
     }
 
     /// <summary>The counters cover the time since the start or the restart, so that a suite can read them after its last test.</summary>
@@ -60,4 +68,12 @@ internal sealed class RequestCounters(UrlSecrets secrets) : IStatefulService
             _unknown.AddOrUpdate(key, 1, static (_, count) => count + 1);
         }
     }
+}
+
+/// <summary>Learns of a request that a real Nomad would serve and this server cannot, before the client gets its response.</summary>
+internal interface INotImplementedObserver
+{
+    /// <param name="context">The request.</param>
+    /// <param name="feature">What is missing, such as <c>CSI volumes</c>.</param>
+    void OnNotImplemented(HttpContext context, string feature);
 }

@@ -183,8 +183,7 @@ internal static class JobRegistrationEndpoints
 
     private static Response Parse(WriteRequest request, RequestCounters counters)
     {
-        // The operator can then see which features clients need.
-        counters.CountUnknown(request.Context);
+        counters.CountNotImplemented(request.Context, "jobs written in HCL");
         return JobErrors.NoParser;
     }
 

@@ -36,7 +36,7 @@ internal static class EnterpriseEndpoints
         // A real server of this edition would have the endpoint.
         if (mode.IsEnterprise)
         {
-            counters.CountUnknown(request.Context);
+            counters.CountNotImplemented(request.Context, "endpoints of Nomad Enterprise");
         }
 
         return EnterpriseOnly;

@@ -60,7 +60,8 @@ internal sealed class Explainer(
             [.. drains],
             [.. drained],
             warnings.Warnings.Read(),
-            warnings.Hints.Read());
+            warnings.Hints.Read(),
+            warnings.NotImplemented.Read());
         return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version, IsOfClutter) };
 
         bool IsAsked(DrainView drain) => drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase);
@@ -85,6 +86,7 @@ internal sealed class Explainer(
 /// <param name="Drained">The drained nodes that are still ineligible, newest first.</param>
 /// <param name="Warnings">The mistakes of clients.</param>
 /// <param name="Hints">Their likely mistakes.</param>
+/// <param name="NotImplemented">The methods and routes that got status 501 where a real cluster has a response.</param>
 internal sealed record Explanation(
     string Text,
     DateTimeOffset Now,
@@ -99,7 +101,8 @@ internal sealed record Explanation(
     IReadOnlyList<DrainView> Drains,
     IReadOnlyList<LeftNode> Drained,
     IReadOnlyList<Warning> Warnings,
-    IReadOnlyList<Warning> Hints);
+    IReadOnlyList<Warning> Hints,
+    IReadOnlyList<string> NotImplemented);
 
 /// <summary>A job that does not run as it should.</summary>
 /// <param name="Namespace">The job's namespace.</param>

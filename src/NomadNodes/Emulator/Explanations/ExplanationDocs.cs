@@ -13,7 +13,7 @@ internal static class ExplanationDocs
         Responses =
         [
             ControlDocs.Response("The explanation.", new Example(
-                """{"Text": "The journal has no request of a service.\nThese jobs wait:\n  web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", "Now": "2026-01-01T00:10:00+00:00", "ClockMode": "manual", "Simulation": "auto", "Condition": {"Follower": false, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}, "Errors": [], "PlannedFailure": null, "Disturbances": [], "Requests": {"Last": null, "Failed": [], "Stale": [], "Open": [], "Ended": [], "OpenCount": 0, "GaveUpAfter": null, "Dropped": 0}, "Jobs": [{"Namespace": "default", "ID": "web", "Blocked": true, "WaitsFor": ["web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)"], "MissedBy": []}], "Drains": [], "Drained": [], "Warnings": [], "Hints": []}""",
+                """{"Text": "The journal has no request of a service.\nThese jobs wait:\n  web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", "Now": "2026-01-01T00:10:00+00:00", "ClockMode": "manual", "Simulation": "auto", "Condition": {"Follower": false, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}, "Errors": [], "PlannedFailure": null, "Disturbances": [], "Requests": {"Last": null, "Failed": [], "Stale": [], "Open": [], "Ended": [], "OpenCount": 0, "GaveUpAfter": null, "Dropped": 0}, "Jobs": [{"Namespace": "default", "ID": "web", "Blocked": true, "WaitsFor": ["web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)"], "MissedBy": []}], "Drains": [], "Drained": [], "Warnings": [], "Hints": [], "NotImplemented": []}""",
                 typeof(Explanation))),
             ControlDocs.Invalid("job: is not a known parameter. The parameters are about."),
             ControlDocs.Rejected,
@@ -28,7 +28,7 @@ internal static class ExplanationDocs
               `Ended` has the streams that the server has ended and the blocking queries that have failed, if none has followed them.
             * `Jobs` has the jobs that lack allocations, or whose deployment has not succeeded. `MissedBy` has the lists that the service
               has read only for other namespaces.
-            * `Drained` has the nodes that are still ineligible after a complete drain, with the jobs that run or stop on them.
+            * `Drained` has the nodes that are still ineligible since a complete drain, with the jobs that run or stop on them.
             """,
     };
 }

@@ -64,8 +64,10 @@ internal static class WarningControlEndpoints
 /// <param name="Dropped">The number of mistakes that are not listed, because their kind already has ten warnings.</param>
 /// <param name="Hints">The likely mistakes, oldest first. They fail a check only on request.</param>
 /// <param name="DroppedHints">The same as Dropped, for the hints.</param>
-internal sealed record WarningsView(IReadOnlyList<Warning> Warnings, long Dropped, IReadOnlyList<Warning> Hints, long DroppedHints)
+/// <param name="NotImplemented">The methods and routes that got status 501 where a real cluster has a response. They fail no check.</param>
+internal sealed record WarningsView(
+    IReadOnlyList<Warning> Warnings, long Dropped, IReadOnlyList<Warning> Hints, long DroppedHints, IReadOnlyList<string> NotImplemented)
 {
     public static WarningsView Of(ClusterWarnings cluster) =>
-        new(cluster.Warnings.Read(), cluster.Warnings.Dropped, cluster.Hints.Read(), cluster.Hints.Dropped);
+        new(cluster.Warnings.Read(), cluster.Warnings.Dropped, cluster.Hints.Read(), cluster.Hints.Dropped, cluster.NotImplemented.Read());
 }

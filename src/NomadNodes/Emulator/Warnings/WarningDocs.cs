@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 internal static class WarningDocs
 {
     private static readonly Example Warnings = new(
-        """{"Warnings": [{"Kind": "ignored-parameter", "Count": 3, "Text": "Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=5. Did you mean per_page?", "Request": "GET /v1/nodes?per-page=5", "Time": "2026-01-01T00:00:00+00:00"}], "Dropped": 0, "Hints": [], "DroppedHints": 0}""",
+        """{"Warnings": [{"Kind": "ignored-parameter", "Count": 3, "Text": "Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=5. Did you mean per_page?", "Request": "GET /v1/nodes?per-page=5", "Time": "2026-01-01T00:00:00+00:00"}], "Dropped": 0, "Hints": [], "DroppedHints": 0, "NotImplemented": ["POST /v1/jobs/parse (jobs written in HCL)"]}""",
         typeof(WarningsView));
 
     public static readonly EndpointDoc Read = ControlDocs.Call(

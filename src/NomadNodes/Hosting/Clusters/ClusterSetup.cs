@@ -20,7 +20,7 @@ internal static class ClusterSetup
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
         .AddSingleton(server.Sweep)
-        .AddSingleton(new WarningLists(server.Warnings, server.Hints))
+        .AddSingleton(new WarningLists(server.Warnings, server.Hints, server.NotImplemented))
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()
@@ -105,6 +105,7 @@ internal static class ClusterSetup
         {
             Applied = cluster.Get<Disturbances>().NoteApplied,
         })
+        .AddScoped<INotImplementedObserver>(static cluster => cluster.Get<ClusterWarnings>())
         .AddScoped(static cluster => new UrlSecrets(cluster.Get<Callers>().IsSecret));
 
     private static ServerSettings Settings(this IServiceProvider cluster) => cluster.Get<ServerSettings>();

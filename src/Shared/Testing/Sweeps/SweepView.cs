@@ -24,6 +24,9 @@ internal sealed record SweepView(
     /// <summary>The warnings and hints of all clusters since the start of the server.</summary>
     public IReadOnlyList<SweepMistake> Mistakes { get; init; } = [];
 
+    /// <summary>The methods and routes that got status 501 in the same time, where a real cluster has a response.</summary>
+    public IReadOnlyList<string> NotImplemented { get; init; } = [];
+
     /// <summary>Gets whether nothing would let the time of a failure pass.</summary>
     internal bool HasStoppedClock => Steps == 0 && Clocks.Contains("manual");
 
