@@ -15,6 +15,9 @@ internal static class UnixSignals
     private const nint Default = 0;
     private const nint Ignored = 1;
 
+    // The registration lasts as long as the process, because the signal would end it afterwards.
+    private static PosixSignalRegistration? _brokenPipes;
+
     /// <summary>Gets whether a terminal sends its signals to this process, and so to its children.</summary>
     public static bool IsInForeground => Enumerable.Range(0, 3).Any(stream => GetForegroundGroup(stream) == GetGroup());
 
@@ -37,17 +40,17 @@ internal static class UnixSignals
         }
     }
 
-    /// <summary>Starts a child with the default effect of SIGPIPE. .NET ignores the signal, and a child would inherit that.</summary>
-    public static T WithBrokenPipes<T>(Func<T> start)
+    /// <summary>
+    /// Gives children the default effect of SIGPIPE. .NET ignores the signal, and a child would inherit that, but not a handler that does
+    /// nothing. Call this before the process writes to a socket or a pipe.
+    /// </summary>
+    public static void HandleBrokenPipes()
     {
-        var former = SetHandler(BrokenPipe, Default);
-        try
+        if (!OperatingSystem.IsWindows() && _brokenPipes is null)
         {
-            return start();
-        }
-        finally
-        {
-            SetHandler(BrokenPipe, former);
+            // .NET installs no handler for a signal that is ignored.
+            SetHandler(BrokenPipe, Default);
+            _brokenPipes = PosixSignalRegistration.Create((PosixSignal)BrokenPipe, static context => context.Cancel = true);
         }
     }
 

@@ -4,7 +4,10 @@ using System.Runtime.InteropServices;
 
 namespace NomadNodes.Cli.Exec;
 
-/// <summary>Runs a command as a shell does: with the streams of this process, with its signals, and with a shell's exit codes.</summary>
+/// <summary>
+/// Runs a command as a shell does: with the streams of this process, with its signals, and with a shell's exit codes. The command can run
+/// several times at once. This type is thread-safe.
+/// </summary>
 internal sealed class ChildCommand : IDisposable
 {
     private const int CannotRun = 126;
@@ -23,7 +26,9 @@ internal sealed class ChildCommand : IDisposable
     private readonly string[] _words;
     private readonly TextWriter _errors;
     private readonly List<PosixSignalRegistration> _registrations;
-    private Process? _process;
+    private readonly List<Process> _running = [];
+    private readonly Orphans _orphans = new();
+    private bool _hasStarted;
     private int? _firstSignal;
     private bool _isInterrupted;
 
@@ -33,24 +38,26 @@ internal sealed class ChildCommand : IDisposable
     public ChildCommand(string[] words, TextWriter errors)
     {
         (_words, _errors) = (words, errors);
+        UnixSignals.HandleBrokenPipes();
         _registrations = [.. Forwarded.Select(one => PosixSignalRegistration.Create(one.Signal, context => Forward(context, one.Number)))];
     }
 
     /// <summary>Gets whether the command has started, and this process has received no signal.</summary>
-    public bool HasRunUndisturbed => _process is not null && _firstSignal is null;
+    public bool HasRunUndisturbed => _hasStarted && _firstSignal is null;
 
     /// <summary>Gets the exit code for the first signal that this process has received, or null.</summary>
     public int? SignalledCode => Signalled + _firstSignal;
 
-    /// <summary>Gets or sets what is called at the exit of the command, before the processes that it has left are ended.</summary>
-    public Action? Exited { get; set; }
-
     /// <summary>Returns the exit code, which is 128 plus the number of the signal if a signal has ended the command.</summary>
     /// <param name="variables">Changes of the environment. Null removes a variable.</param>
     /// <param name="output">Receives the output of a command that gets no input, or null to share the streams of this process.</param>
+    /// <param name="exited">Is called at the exit of the command, before the processes that it has left are ended.</param>
     /// <param name="kill">A token that ends the command with all of its processes.</param>
     public async Task<int> RunAsync(
-        IReadOnlyDictionary<string, string?> variables, CommandOutput? output = null, CancellationToken kill = default)
+        IReadOnlyDictionary<string, string?> variables,
+        CommandOutput? output = null,
+        Action? exited = null,
+        CancellationToken kill = default)
     {
         var errors = output ?? _errors;
         if (ProgramPath.Find(_words[0], variables.GetValueOrDefault("PATH")) is not { } program)
@@ -70,21 +77,10 @@ internal sealed class ChildCommand : IDisposable
             }
         }
 
-        await using var orphans = new Orphans();
-        orphans.Mark(start);
         try
         {
-            if (Start(start) is not { } process)
-            {
-                return Signalled + _firstSignal!.Value;
-            }
-
-            orphans.CollectBeside(process.Id);
-            output?.ReadFrom(process);
-            await using var killing = kill.Register(() => Kill(process));
-            await process.WaitForExitAsync(CancellationToken.None);
-            Exited?.Invoke();
-            return process.ExitCode;
+            using var process = Start(start);
+            return process is null ? Signalled + _firstSignal!.Value : await WaitAsync(process, output, exited, kill);
         }
         catch (Win32Exception error)
         {
@@ -118,11 +114,7 @@ internal sealed class ChildCommand : IDisposable
     public void Dispose()
     {
         _registrations.ForEach(registration => registration.Dispose());
-        lock (_lock)
-        {
-            _process?.Dispose();
-            _process = null;
-        }
+        _orphans.Dispose();
     }
 
     private static void Kill(Process process)
@@ -141,10 +133,36 @@ internal sealed class ChildCommand : IDisposable
     {
         lock (_lock)
         {
-            _process?.Dispose();
-            return _process = _firstSignal is not null ? null
-                : OperatingSystem.IsWindows() ? Process.Start(start)
-                : UnixSignals.WithBrokenPipes(() => Process.Start(start));
+            if (_firstSignal is not null)
+            {
+                return null;
+            }
+
+            var process = _orphans.Start(start);
+            _running.Add(process);
+            _hasStarted = true;
+            return process;
+        }
+    }
+
+    private async Task<int> WaitAsync(Process process, CommandOutput? output, Action? exited, CancellationToken kill)
+    {
+        try
+        {
+            output?.ReadFrom(process);
+            await using var killing = kill.Register(() => Kill(process));
+            await process.WaitForExitAsync(CancellationToken.None);
+            exited?.Invoke();
+            return process.ExitCode;
+        }
+        finally
+        {
+            lock (_lock)
+            {
+                _running.Remove(process);
+            }
+
+            await _orphans.EndAsync(process);
         }
     }
 
@@ -158,13 +176,18 @@ internal sealed class ChildCommand : IDisposable
             _firstSignal ??= number;
             _isInterrupted |= number == UnixSignals.Interrupt;
             // Windows sends the events of a console to all of its processes.
-            if (_process is not { HasExited: false } process || OperatingSystem.IsWindows())
+            if (OperatingSystem.IsWindows())
             {
                 return;
             }
 
             // A terminal has sent Ctrl+C to the command, too, and many programs skip their cleanup after a second one.
-            if (!(isFirst && number is UnixSignals.Interrupt or UnixSignals.Quit && UnixSignals.IsInForeground))
+            if (isFirst && number is UnixSignals.Interrupt or UnixSignals.Quit && UnixSignals.IsInForeground)
+            {
+                return;
+            }
+
+            foreach (var process in _running.Where(process => !process.HasExited))
             {
                 UnixSignals.Send(process.Id, number);
             }

@@ -35,13 +35,18 @@ internal sealed class ClutterOption(string? pool, IReadOnlyList<string>? kinds =
         if (added.Skipped.Count > 0)
         {
             var skipped = string.Join(", ", added.Skipped);
-            await console.NoteAsync($"The pool {pool} has no node for this clutter, or has it already: {skipped}.");
+            console.Note($"The pool {pool} has no node for this clutter, or has it already: {skipped}.");
         }
     }
 
     /// <summary>Call it after the command, which would otherwise seem to have passed with clutter that it never met.</summary>
-    public Task NoteIfUnusedAsync(Cluster cluster, ExecConsole console) =>
-        pool is null || WasUsed(cluster) ? Task.CompletedTask : console.NoteAsync(Unused);
+    public void NoteIfUnused(Cluster cluster, ExecConsole console)
+    {
+        if (pool is not null && !WasUsed(cluster))
+        {
+            console.Note(Unused);
+        }
+    }
 
     private static bool WasUsed(Cluster cluster) => cluster.Get<OpenRequests>().Begun > 0 && HasClutter(cluster.Store.Current);
 

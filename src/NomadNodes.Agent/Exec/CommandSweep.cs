@@ -56,14 +56,14 @@ internal sealed class CommandSweep(
         }
         finally
         {
-            await console.ShowProgressAsync("");
+            console.ShowProgress("");
         }
 
         var report = Console.IsErrorRedirected ? _loop.Report?.ToString() : _loop.Report?.WithSummaryLast();
-        await console.WriteLineAsync(refusal ?? report ?? "The sweep was stopped during its clean run.");
+        console.WriteLine(refusal ?? report ?? "The sweep was stopped during its clean run.");
         if (refusal is not null && Console.IsInputRedirected)
         {
-            await console.NoteAsync(NoInput);
+            console.Note(NoInput);
         }
 
         if (command.SignalledCode is { } code)
@@ -85,21 +85,21 @@ internal sealed class CommandSweep(
             progress = $"{number}/{report.Runs.Count}, {report.Failed.Count} failed: {order.Name}";
         }
 
-        await console.ShowProgressAsync(progress);
+        console.ShowProgress(progress);
         var (outcome, output) = await runner.RunSweptAsync(order, plan, _settings);
-        var text = order.Name is null ? output : await ShowOrKeepAsync(output);
+        var text = order.Name is null ? output : ShowOrKeep(output);
         return outcome.Error is null ? outcome : outcome with { Error = $"{outcome.Error}\n{text}" };
     }
 
     /// <summary>Prints the output of the only run, whatever its result. Returns what is left for the report.</summary>
-    private async Task<string> ShowOrKeepAsync(string text)
+    private string ShowOrKeep(string text)
     {
         if (plan.Only is null || text.Length == 0)
         {
             return text;
         }
 
-        await console.WriteLineAsync(text.TrimEnd());
+        console.WriteLine(text.TrimEnd());
         return "";
     }
 }

@@ -1,10 +1,14 @@
 namespace NomadNodes.Cli.Exec;
 
-/// <summary>What <c>exec</c> itself writes to standard error. On a terminal, a line of progress stays below the other lines.</summary>
+/// <summary>
+/// What <c>exec</c> itself writes to standard error. On a terminal, a line of progress stays below the other lines. This type is
+/// thread-safe.
+/// </summary>
 internal sealed class ExecConsole
 {
     private const string EraseLine = "\r\e[K";
 
+    private readonly Lock _lock = new();
     private readonly HashSet<string> _written = [];
     private string _progress = "";
 
@@ -18,32 +22,51 @@ internal sealed class ExecConsole
     }
 
     /// <summary>Writes a note, unless an earlier run had the same one.</summary>
-    public Task NoteAsync(string text) => WriteOnceAsync($"nomadnodes: note: {text}");
+    public void Note(string text) => WriteOnce($"nomadnodes: note: {text}");
 
     /// <summary>Writes a warning, unless an earlier run had the same one.</summary>
-    public Task WarnAsync(string text) => WriteOnceAsync($"nomadnodes: warning: {text}");
+    public void Warn(string text) => WriteOnce($"nomadnodes: warning: {text}");
 
-    public Task NoteRemovedAsync(Dictionary<string, string?> variables) => CommandEnvironment.RemovedBy(variables) is [_, ..] removed
-        ? NoteAsync($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.")
-        : Task.CompletedTask;
-
-    public async Task WriteLineAsync(string text)
+    public void NoteRemoved(Dictionary<string, string?> variables)
     {
-        var progress = _progress;
-        await ShowProgressAsync("");
-        await Console.Error.WriteLineAsync(text);
-        await ShowProgressAsync(progress);
-    }
-
-    /// <param name="line">The new line of progress, or an empty text to remove it.</param>
-    public async Task ShowProgressAsync(string line)
-    {
-        if (!Console.IsErrorRedirected && line != _progress)
+        if (CommandEnvironment.RemovedBy(variables) is [_, ..] removed)
         {
-            _progress = line;
-            await Console.Error.WriteAsync(EraseLine + line);
+            Note($"The command does not get these variables of another cluster: {string.Join(", ", removed)}.");
         }
     }
 
-    private Task WriteOnceAsync(string line) => _written.Add(line) ? WriteLineAsync(line) : Task.CompletedTask;
+    public void WriteLine(string text)
+    {
+        lock (_lock)
+        {
+            var progress = _progress;
+            ShowProgress("");
+            Console.Error.WriteLine(text);
+            ShowProgress(progress);
+        }
+    }
+
+    /// <param name="line">The new line of progress, or an empty text to remove it.</param>
+    public void ShowProgress(string line)
+    {
+        lock (_lock)
+        {
+            if (!Console.IsErrorRedirected && line != _progress)
+            {
+                _progress = line;
+                Console.Error.Write(EraseLine + line);
+            }
+        }
+    }
+
+    private void WriteOnce(string line)
+    {
+        lock (_lock)
+        {
+            if (_written.Add(line))
+            {
+                WriteLine(line);
+            }
+        }
+    }
 }

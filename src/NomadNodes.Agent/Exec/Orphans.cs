@@ -6,16 +6,15 @@ namespace NomadNodes.Cli.Exec;
 
 /// <summary>
 /// Ends the processes that a command leaves behind, such as the sleep of a script that a signal has ended. Only Linux can make them
-/// children of this process. On other systems, this type does nothing.
+/// children of this process. On other systems, this type only starts the commands. It is thread-safe.
 /// </summary>
-internal sealed class Orphans : IAsyncDisposable
+internal sealed class Orphans : IDisposable
 {
     private const int SetChildSubreaper = 36;
     private const int NoHang = 1;
     private const string Threads = "/proc/self/task";
     private const string MarkName = "STARTED_BY_NOMADNODES";
 
-    private static readonly string MarkValue = Environment.ProcessId.ToString(CultureInfo.InvariantCulture);
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
@@ -24,41 +23,54 @@ internal sealed class Orphans : IAsyncDisposable
         && File.Exists($"{Threads}/{Environment.ProcessId}/children")
         && Control(SetChildSubreaper, 1, 0, 0, 0) == 0;
 
+    // The commands that run, by their process ID, each with the variable that its processes inherit.
+    private readonly Dictionary<int, string> _marks = [];
     private PosixSignalRegistration? _childEnded;
-    private bool _needsMark;
+    private bool _hasForeignChildren;
+    private int _starts;
 
-    /// <summary>
-    /// Marks the command if this process already has children. A shell leaves it some, such as the reader of <c>2> >(tee log)</c>. They
-    /// and their orphans do not belong to the command, and lack the variable.
-    /// </summary>
-    public void Mark(ProcessStartInfo command)
+    /// <summary>Starts a command. Call <see cref="EndAsync"/> after its exit.</summary>
+    public Process Start(ProcessStartInfo command)
     {
-        _needsMark = _isAdopting && Collect(except: 0).Count > 0;
-        if (_needsMark)
+        if (!_isAdopting || !OperatingSystem.IsLinux())
         {
-            command.Environment[MarkName] = MarkValue;
+            return Process.Start(command)!;
+        }
+
+        // Without the lock, a command that ends at once could be collected as an orphan, and lose its exit code.
+        lock (_lock)
+        {
+            if (_childEnded is null)
+            {
+                // A shell can leave this process some children, such as the reader of 2> >(tee log).
+                _hasForeignChildren = Collect().Count > 0;
+                // A command that waits for the end of an orphan would wait forever if nothing collected it.
+                _childEnded = PosixSignalRegistration.Create(PosixSignal.SIGCHLD, _ => Collect());
+            }
+
+            var mark = command.Environment[MarkName] = $"{Environment.ProcessId}-{++_starts}";
+            var process = Process.Start(command)!;
+            _marks[process.Id] = $"{MarkName}={mark}";
+            return process;
         }
     }
 
-    /// <summary>Collects orphans as they end. Otherwise, a command that waits for the end of one would wait forever.</summary>
-    /// <param name="command">The process of the command, whose exit code .NET collects.</param>
-    public void CollectBeside(int command)
+    /// <summary>Sends SIGTERM to each orphan of a command, and SIGKILL if it has not ended after some time.</summary>
+    public async Task EndAsync(Process command)
     {
-        if (_isAdopting && OperatingSystem.IsLinux())
+        string? mark;
+        lock (_lock)
         {
-            _childEnded = PosixSignalRegistration.Create(PosixSignal.SIGCHLD, _ => Collect(except: command));
-            Collect(except: command);
+            if (!_marks.Remove(command.Id, out mark))
+            {
+                return;
+            }
         }
-    }
 
-    /// <summary>Sends SIGTERM to each orphan, and SIGKILL if it has not ended after some time.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        _childEnded?.Dispose();
         var waited = Stopwatch.StartNew();
         HashSet<int> asked = [];
         // The end of an orphan makes its children orphans. One of another user cannot be ended.
-        while (_isAdopting && Collect(except: 0).FindAll(IsOfCommand) is { Count: > 0 } running && waited.Elapsed < 2 * Grace)
+        while (FindOrphans(mark) is { Count: > 0 } running && waited.Elapsed < 2 * Grace)
         {
             var signal = waited.Elapsed < Grace ? UnixSignals.Terminate : UnixSignals.Kill;
             foreach (var orphan in running.Where(orphan => asked.Add(orphan) || signal == UnixSignals.Kill))
@@ -70,11 +82,13 @@ internal sealed class Orphans : IAsyncDisposable
         }
     }
 
-    private bool IsOfCommand(int child)
+    public void Dispose() => _childEnded?.Dispose();
+
+    private static bool HasMark(int child, string mark)
     {
         try
         {
-            return !_needsMark || File.ReadAllText($"/proc/{child}/environ").Split('\0').Contains($"{MarkName}={MarkValue}");
+            return File.ReadAllText($"/proc/{child}/environ").Split('\0').Contains(mark);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -83,13 +97,23 @@ internal sealed class Orphans : IAsyncDisposable
         }
     }
 
-    /// <summary>Removes the children that have ended, and returns the others.</summary>
-    private List<int> Collect(int except)
+    /// <summary>A process can drop its mark. It is ended as soon as it cannot belong to anything else.</summary>
+    private List<int> FindOrphans(string mark)
+    {
+        lock (_lock)
+        {
+            var ownsAll = _marks.Count == 0 && !_hasForeignChildren;
+            return Collect().FindAll(child => ownsAll || HasMark(child, mark));
+        }
+    }
+
+    /// <summary>Removes the children that have ended, and returns the others. .NET collects the commands.</summary>
+    private List<int> Collect()
     {
         lock (_lock)
         {
             var children = Directory.GetDirectories(Threads).SelectMany(ChildrenOf);
-            return [.. children.Where(child => child != except && Wait(child, 0, NoHang) == 0)];
+            return [.. children.Where(child => !_marks.ContainsKey(child) && Wait(child, 0, NoHang) == 0)];
         }
     }
 

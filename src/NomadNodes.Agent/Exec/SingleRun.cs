@@ -1,3 +1,4 @@
+using NomadNodes.Emulator;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 
@@ -15,10 +16,15 @@ internal sealed class SingleRun(ChildCommand command, ICommandRunner runner, Clu
         var options = runner.OptionsFor(settings);
         var result = await RunWithServerAsync(options);
         await rules.PrintAsync(options, Console.Error);
+        if (NotImplementedText.LinesOf(options.NotImplemented.Read()) is [_, ..] notImplemented)
+        {
+            console.Note(string.Join(Environment.NewLine, notImplemented));
+        }
+
         var hasFailed = rules.FailingKinds(options).Count > 0 || result.HasFailed;
         foreach (var line in result.Lines)
         {
-            await console.WriteLineAsync(line);
+            console.WriteLine(line);
         }
 
         await command.RepeatInterruptAsync(result.Code);
@@ -30,7 +36,7 @@ internal sealed class SingleRun(ChildCommand command, ICommandRunner runner, Clu
         var hasRequest = false;
         await using var server = await ProgramHost.StartAsync(options, logsToErrors: true, onRequest: () => hasRequest = true);
         var variables = await CommandEnvironment.CreateAsync(server);
-        await console.NoteRemovedAsync(variables);
+        console.NoteRemoved(variables);
         var result = await runner.RunAloneAsync(server, options, variables);
         var refusals = options.Refusals.Read();
         // At the other levels, the log has shown the refusals.
@@ -38,17 +44,17 @@ internal sealed class SingleRun(ChildCommand command, ICommandRunner runner, Clu
         {
             foreach (var refusal in refusals)
             {
-                await console.NoteAsync(refusal.Text);
+                console.Note(refusal.Text);
             }
         }
 
         if (command.HasRunUndisturbed && !hasRequest && refusals.Count == 0)
         {
-            await console.NoteAsync(NoRequest);
+            console.Note(NoRequest);
         }
         else if (command.HasRunUndisturbed)
         {
-            await clutter.NoteIfUnusedAsync(server.Cluster, console);
+            clutter.NoteIfUnused(server.Cluster, console);
         }
 
         return result;

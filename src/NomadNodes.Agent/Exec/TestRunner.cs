@@ -29,12 +29,12 @@ internal sealed class TestRunner(ChildCommand command, ClutterOption clutter, Mi
     public async Task<(SweepOutcome Outcome, string Output)> RunSweptAsync(RunOrder order, SweepPlan plan, ServerSettings settings)
     {
         await using var server = await SweptServer.StartAsync(OptionsFor(settings), plan, order.Name);
-        await console.NoteRemovedAsync(server.Variables);
+        console.NoteRemoved(server.Variables);
         await clutter.AddAsync(server.App.Cluster, console);
         using var kill = new CancellationTokenSource(order.Limit);
         var stalls = new StallWatch(order.LongestStall, HowToMoveTheClock);
         var stalled = stalls.WaitAsync(() => Task.FromResult<RunLook?>(new(server.View(plan, rules))), kill.Token);
-        var running = command.RunAsync(server.Variables, server.Output, kill.Token);
+        var running = command.RunAsync(server.Variables, server.Output, kill: kill.Token);
         var isStalled = await Task.WhenAny(running, stalled) == stalled && stalled.IsCompletedSuccessfully;
         var isHanging = kill.IsCancellationRequested;
         await kill.CancelAsync();
@@ -46,7 +46,7 @@ internal sealed class TestRunner(ChildCommand command, ClutterOption clutter, Mi
 
         if (order.Name is null)
         {
-            await clutter.NoteIfUnusedAsync(server.App.Cluster, console);
+            clutter.NoteIfUnused(server.App.Cluster, console);
         }
 
         await server.Output.CompleteAsync();
@@ -64,7 +64,7 @@ internal sealed class TestRunner(ChildCommand command, ClutterOption clutter, Mi
         var outcome = new SweepOutcome(verdict, seen) { Untested = untested, IsServiceRunning = seen.Course is { IsServiceWaiting: true } };
         if (order.Name is null && verdict is null && seen.HasRealClock)
         {
-            await console.NoteAsync(RealMinutes);
+            console.Note(RealMinutes);
         }
 
         return (outcome, server.Output.ToString());

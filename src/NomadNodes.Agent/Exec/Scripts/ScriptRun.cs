@@ -15,12 +15,11 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
         var clock = new ScriptClock(server);
         using var hang = new CancellationTokenSource(limit ?? Timeout.InfiniteTimeSpan);
         var (atExit, isHanging) = (server.Cluster.Store.Current, false);
-        command.Exited = () => (atExit, isHanging) = (server.Cluster.Store.Current, hang.IsCancellationRequested);
         int code;
         using (var sleeps = SleepProgram.Create(clock.SleepAsync))
         {
             var all = sleeps is null ? variables : new Dictionary<string, string?>(variables) { ["PATH"] = sleeps.SearchPath };
-            var running = command.RunAsync(all, output, hang.Token);
+            var running = command.RunAsync(all, output, NoteExit, hang.Token);
             await clock.RunAsync(running, sleeps);
             code = await running;
         }
@@ -33,6 +32,8 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
             Mistakes = rules.FailingKinds(options),
             HungAfter = isHanging ? limit : null,
         };
+
+        void NoteExit() => (atExit, isHanging) = (server.Cluster.Store.Current, hang.IsCancellationRequested);
     }
 
     public List<string> Summarize()

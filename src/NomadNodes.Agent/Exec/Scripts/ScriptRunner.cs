@@ -12,7 +12,9 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
         + "Its files stay from run to run. " + CommandSweep.NoInput;
 
     private ScriptEnd? _clean;
-    private ScriptEnd? _cleanSecond;
+
+    // The first run that needs the second start of a clean run makes it, while other runs go on.
+    private Lazy<Task<ObservedRun>>? _cleanTwice;
 
     public IReadOnlyDictionary<string, string?> Defaults { get; } =
         new Dictionary<string, string?> { ["Simulation:Realistic"] = "true", ["Clock:Waits"] = "virtual" };
@@ -43,11 +45,12 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
         var run = await ObserveAsync(
             order, plan, settings, first => ScriptJudge.Judge(first, clean).Result is ScriptResult.NeedsSecondStart);
         _clean ??= run.First;
-        var verdict = ScriptJudge.Judge(run.First, clean, run.Second, _cleanSecond);
+        var verdict = ScriptJudge.Judge(run.First, clean, run.Second);
         if (verdict.Result is ScriptResult.NeedsCleanSecondStart)
         {
-            _cleanSecond = (await ObserveAsync(order with { Name = null }, plan, settings, _ => true)).Second;
-            verdict = ScriptJudge.Judge(run.First, clean, run.Second, _cleanSecond);
+            var cleanTwice = LazyInitializer.EnsureInitialized(
+                ref _cleanTwice, () => new(() => ObserveAsync(order with { Name = null }, plan, settings, _ => true)));
+            verdict = ScriptJudge.Judge(run.First, clean, run.Second, (await cleanTwice.Value).Second);
         }
 
         var outcome = new SweepOutcome(verdict.Result is ScriptResult.Failed ? verdict.Sentence : null, run.Seen)
@@ -63,7 +66,7 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
     {
         if (SleepProgram.Problem is { } problem)
         {
-            await console.NoteAsync(problem);
+            console.Note(problem);
         }
 
         if (clutter.IsGiven)
@@ -80,15 +83,15 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
         RunOrder order, SweepPlan plan, ServerSettings settings, Func<ScriptEnd, bool> needsSecondStart)
     {
         await using var server = await SweptServer.StartAsync(OptionsFor(settings), plan, order.Name);
-        await console.WarnAsync(Warning);
-        await console.NoteRemovedAsync(server.Variables);
+        console.Warn(Warning);
+        console.NoteRemoved(server.Variables);
         var script = await PrepareAsync(server.App, server.Options);
         var first = await StartAsync(script, server, order.Limit);
         if (_clean is null)
         {
             // Each run is measured against this one, so the user must see whether it is right.
             var summary = SweepReport.Indent(string.Join('\n', script.Summarize()));
-            await console.WriteLineAsync($"The clean run:\n{summary}\n".ReplaceLineEndings());
+            console.WriteLine($"The clean run:\n{summary}\n".ReplaceLineEndings());
         }
 
         ScriptEnd? second = null;
