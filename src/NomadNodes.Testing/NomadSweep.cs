@@ -30,7 +30,8 @@ public static class NomadSweep
             HowToMoveTheClock: "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.",
             RequireAll: $"the option {nameof(options.RequireAll)}",
             RealTime: $"the option {nameof(options.RealTime)}",
-            StreamFailures: $"{nameof(options.Failures)} = [\"default\", \"cut\", \"closed\"]");
+            StreamFailures: $"{nameof(options.Failures)} = [\"default\", \"cut\", \"closed\"]",
+            OneAtATime: $"{nameof(options.ParallelRuns)} = 1");
         var runner = new SweepRunner(test, options, terms);
         var setup = new SweepSetup(terms)
         {

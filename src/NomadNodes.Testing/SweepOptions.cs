@@ -51,6 +51,7 @@ public sealed class SweepOptions
     /// <summary>
     /// Gets or sets the name of one run, such as <c>WRITE /v1/node/:id/drain#1:lost</c>. Only this run is made. If a
     /// <c>RunUntilAsync</c> ends before the service could react, the clean runs follow, and the run is made again.
+    /// With the name of a point, such as <c>GET /v1/nodes#8</c>, the sweep injects each of the <see cref="Failures"/> only there.
     /// </summary>
     public string? Only { get; set; }
 

@@ -4,8 +4,8 @@ using NomadNodes.Settings;
 namespace NomadNodes.Cli.Exec;
 
 /// <summary>
-/// <c>nomadnodes exec --sweep</c>: runs a command once for each run of a sweep, each time with a new server. The runs follow each other,
-/// because a command can use fixed ports and files.
+/// <c>nomadnodes exec --sweep</c>: runs a command once for each run of a sweep, each time with a new server. By default, the runs follow
+/// each other, because a command can use fixed ports and files.
 /// </summary>
 internal sealed class CommandSweep(
     SweepPlan plan, ServerSettings settings, ChildCommand command, ICommandRunner runner, ExecConsole console)
@@ -29,12 +29,22 @@ internal sealed class CommandSweep(
             throw new SettingsException(["Data:Directory: cannot be set for a sweep, because each run must begin with the same state."]);
         }
 
+        if (plan.ParallelRuns > 1 && _settings.Http.Port != 0)
+        {
+            throw new SettingsException(
+            [
+                $"{SweepFlags.ParallelName}: cannot be used with Http:Port {_settings.Http.Port}, because each run has its own server, and "
+                    + "only one can listen on a port. Remove one of the two.",
+            ]);
+        }
+
         var terms = new SweepTerms(
             SweepFlags.HowToRepeat,
             TestRunner.HowToMoveTheClock,
             SweepFlags.RequireAllName,
             $"{SweepFlags.RealTimeName}, which a test in Go's Bubble does not need",
-            SweepFlags.StreamFailures);
+            SweepFlags.StreamFailures,
+            $"{SweepFlags.ParallelName} 1");
         var setup = new SweepSetup(terms)
         {
             Only = plan.Only,
@@ -42,6 +52,7 @@ internal sealed class CommandSweep(
             RequireAll = plan.RequireAll,
             RealTime = plan.RealTime,
             ComparesWithCleanRun = runner.ComparesWithCleanRun,
+            ParallelRuns = plan.ParallelRuns,
             Progress = _ => ExecConsole.LogProgress(_loop!.Report!.Tally),
         };
         _loop = new SweepLoop(setup, (order, _) => RunWithProgressAsync(order));
@@ -79,7 +90,7 @@ internal sealed class CommandSweep(
     private async Task<SweepOutcome> RunWithProgressAsync(RunOrder order)
     {
         var progress = order.Name ?? "clean run";
-        if (_loop?.Report is { } report && plan.Only is null)
+        if (_loop?.Report is { } report && plan.OnlyRun is null)
         {
             var number = report.Runs.TakeWhile(run => run != order.Name).Count() + 1;
             progress = $"{number}/{report.Runs.Count}, {report.Failed.Count} failed: {order.Name}";
@@ -94,7 +105,7 @@ internal sealed class CommandSweep(
     /// <summary>Prints the output of the only run, whatever its result. Returns what is left for the report.</summary>
     private string ShowOrKeep(string text)
     {
-        if (plan.Only is null || text.Length == 0)
+        if (plan.OnlyRun is null || text.Length == 0)
         {
             return text;
         }

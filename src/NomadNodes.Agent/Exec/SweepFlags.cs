@@ -13,13 +13,20 @@ internal sealed class SweepFlags
 
     public const string RealTimeName = "--real-time";
 
+    public const string ParallelName = "--parallel";
+
     public const string StreamFailures = "--failures default,cut,closed";
+
+    private const int MostParallelRuns = 64;
 
     private static readonly TimeSpan LongestRun = TimeSpan.FromHours(24);
 
     private readonly Option<bool> _sweep = CommandLine.Switch("--sweep", "Repeat the command, and inject one failure into each run");
     private readonly Option<string> _only = CommandLine.Text(
-        OnlyName, "NAME", "Repeat only the sweep run with this name, and show the command's output");
+        OnlyName,
+        "NAME",
+        "Repeat only the sweep run with this name, and show the command's output. "
+            + "With the name of a point, such as 'GET /v1/nodes#8', inject each failure only there");
     private readonly Option<string> _failures = CommandLine.Text(
         "--failures",
         "NAME,…",
@@ -27,6 +34,8 @@ internal sealed class SweepFlags
             + "To also break event streams, use default,cut,closed,gap");
     private readonly Option<string> _depth = CommandLine.Text(
         "--depth", "N", "Inject failures into the first N requests of each method and route (default: two writes, and one read or watch)");
+    private readonly Option<string> _parallel = CommandLine.Text(
+        ParallelName, "N", "Execute N sweep runs at once. The runs must share no file and no port (default: 1)");
     private readonly Option<string> _timeout = CommandLine.Text(
         "--run-timeout",
         "DURATION",
@@ -46,7 +55,7 @@ internal sealed class SweepFlags
     public static string HowToRepeat(string run) => $"add {OnlyName} {Quote(run)} after exec in your command.";
 
     public void AddTo(Command command) =>
-        Array.ForEach<Option>([_sweep, _only, _failures, _depth, _timeout, _requireAll, _realTime], command.Add);
+        Array.ForEach<Option>([_sweep, _only, _failures, _depth, _parallel, _timeout, _requireAll, _realTime], command.Add);
 
     /// <summary>Returns null if there is no sweep.</summary>
     public SweepPlan? Read(ParseResult parsed, List<string> errors)
@@ -54,7 +63,7 @@ internal sealed class SweepFlags
         var only = parsed.GetValue(_only);
         if (only is null && !parsed.GetValue(_sweep))
         {
-            Option[] others = [_failures, _depth, _timeout, _requireAll, _realTime];
+            Option[] others = [_failures, _depth, _parallel, _timeout, _requireAll, _realTime];
             var given = others.Where(other => parsed.GetResult(other) is { Implicit: false });
             errors.AddRange(given.Select(other => $"{other.Name}: needs --sweep."));
             return null;
@@ -66,8 +75,10 @@ internal sealed class SweepFlags
             errors.Add(CrashError(_failures.Name));
         }
 
-        return new SweepPlan(only, failures, ReadDepth(parsed.GetValue(_depth), errors), ReadTimeout(parsed.GetValue(_timeout), errors))
+        var depth = ReadNumber(parsed, _depth, RunName.MaxDepth, errors);
+        return new SweepPlan(only, failures, RunName.NumberOfPoint(only) ?? depth, ReadTimeout(parsed.GetValue(_timeout), errors))
         {
+            ParallelRuns = ReadNumber(parsed, _parallel, MostParallelRuns, errors) ?? 1,
             RequireAll = parsed.GetValue(_requireAll),
             RealTime = parsed.GetValue(_realTime),
         };
@@ -77,16 +88,17 @@ internal sealed class SweepFlags
         ? $"\"{word.Replace("\"", "\\\"", StringComparison.Ordinal)}\""
         : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private int? ReadDepth(string? text, List<string> errors)
+    private static int? ReadNumber(ParseResult parsed, Option<string> option, int highest, List<string> errors)
     {
-        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var depth) && depth is >= 1 and <= SweepPoint.MaxDepth)
+        var text = parsed.GetValue(option);
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= 1 && number <= highest)
         {
-            return depth;
+            return number;
         }
 
         if (text is not null)
         {
-            errors.Add($"{_depth.Name}: '{text}' is not a whole number between 1 and {SweepPoint.MaxDepth}.");
+            errors.Add($"{option.Name}: '{text}' is not a whole number between 1 and {highest}.");
         }
 
         return null;
@@ -105,9 +117,13 @@ internal sealed class SweepFlags
 }
 
 /// <summary>The sweep that the command line asks for.</summary>
-/// <param name="Only">The name of the only run, or null for all runs.</param>
+/// <param name="Only">The name of the only run or of the only point, or null for all runs.</param>
 internal sealed record SweepPlan(string? Only, IReadOnlyList<SweepFailure> Failures, int? Depth, TimeSpan? RunTimeout)
 {
+    public string? OnlyRun => RunName.NumberOfPoint(Only) is null ? Only : null;
+
+    public int ParallelRuns { get; init; } = 1;
+
     public bool RequireAll { get; init; }
 
     public bool RealTime { get; init; }

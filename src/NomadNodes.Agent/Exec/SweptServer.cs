@@ -20,7 +20,7 @@ internal sealed record SweptServer(ServerApp App, ServerOptions Options, Command
         try
         {
             // A wrong name of the only run is reported before a clean run.
-            var planned = (run ?? plan.Only) is { } name ? Parse(name, app.Cluster.Get<RouteNames>()) : null;
+            var planned = (run ?? plan.OnlyRun) is { } name ? Parse(name, app.Cluster.Get<RouteNames>()) : null;
             options.Sweep.Plan(run is null ? null : planned, plan.RealTime);
             return new SweptServer(app, options, output, await CommandEnvironment.CreateAsync(app));
         }

@@ -20,6 +20,16 @@ public sealed class RoundTests
         var result = await NomadSweep.RunAsync(service.TestAsync, o => (o.Only, o.RequireAll) = ($"{Point}:{failure}", true));
 
         Assert.Contains("the test's result depends on when it ends", result.ToString(), StringComparison.Ordinal);
+        Assert.Matches($"{Point}:{failure}: .*Assert.Equal", result.ToString());
+    }
+
+    [Fact]
+    public async Task Point_GetsEachFailure_AtAnyDepth()
+    {
+        var result = await NomadSweep.RunAsync(
+            new Rounds(TimeSpan.Zero, 60 * Minute).TestAsync, o => (o.Only, o.Depth, o.Failures) = (Point, 1, ["lag", "lost"]));
+
+        Assert.Equal([$"{Point}:lag", $"{Point}:lost"], result.Passed);
     }
 
     [Fact]

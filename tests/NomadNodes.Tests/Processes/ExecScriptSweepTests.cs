@@ -130,6 +130,23 @@ public sealed class ExecScriptSweepTests : IDisposable
         "GET /v1/jobs#1:error");
 
     [ToolsFact("sh", "curl")]
+    public async Task ParallelRuns_GiveTheSameVerdicts()
+    {
+        const string Script = "drain || exit 1; await; open; true";
+        string[] flags = ["--sweep", "--failures=error,lost"];
+
+        var one = await _scripts.RunAsync(1, Script, flags);
+        var four = await _scripts.RunAsync(1, Script, [.. flags, "--parallel", "4"]);
+
+        Assert.Contains("  WRITE /v1/node/:id/eligibility#1:error", VerdictsIn(four));
+        Assert.Equal(VerdictsIn(one), VerdictsIn(four));
+
+        // The times in a report vary, because a script's clock never runs slower than real time.
+        static string[] VerdictsIn(string report) =>
+            [.. report.Split('\n').Where(line => line.Contains('#') || line.Contains("The s", StringComparison.Ordinal))];
+    }
+
+    [ToolsFact("sh", "curl")]
     public async Task SuccessWithoutWork_Passes_AndIsListed()
     {
         var errors = await _scripts.RunAsync(0, "send v1/nodes || exit 0; drain", "--sweep", "--failures=error", "--require-all");

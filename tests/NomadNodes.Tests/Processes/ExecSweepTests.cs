@@ -120,6 +120,10 @@ public sealed class ExecSweepTests : IDisposable
             (["--sweep-only", "GET /v1/jobs#1:error"], Read, "0 passed, 1 not reached"),
             (["--sweep-only", "GET /v1/nodes"], Read, "--sweep-only: 'GET /v1/nodes' is not the name of a run."),
             (["--sweep", "--failures", "crash-after"], Read, "--failures: a crash needs NomadSweep"),
+            (["--sweep-only", "GET /v1/nodes#2"], Read, "no request at the point GET /v1/nodes#2. It has reached these points:"),
+            (["--sweep", "--parallel", "2", "--Http:Port", "4646"], Read, "--parallel: cannot be used with Http:Port 4646, because"),
+            (["--sweep", "--parallel", "0"], Read, "--parallel: '0' is not a whole number between 1 and 64."),
+            (["--parallel", "2"], Read, "--parallel: needs --sweep."),
             (["--failures", "lost"], Read, "--failures: needs --sweep."),
             (["--real-time"], Read, "--real-time: needs --sweep."),
         ];
@@ -144,6 +148,78 @@ public sealed class ExecSweepTests : IDisposable
         Assert.Equal(130, code);
         Assert.StartsWith("1/6, 1 failed\nThe sweep was stopped after 1 of 6 runs: 1 failed,", errors, StringComparison.Ordinal);
         Assert.Contains("  GET /v1/nodes#1:error\n", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task Point_GetsEachSelectedFailure_AlsoBeyondTheDefaultDepth()
+    {
+        string[] flags = ["--sweep-only", "GET /v1/nodes#3", "--failures", "error,lost,lag", .. Scaled];
+
+        var (_, _, errors) = await ExecAsync(flags, $"{Read}; {Read}; {Read}");
+
+        Assert.Contains("2 runs at 1 point: 1 failed, 1 passed", errors, StringComparison.Ordinal);
+        Assert.Contains("At GET /v1/nodes#3, 1 run failed:", errors, StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task RequestThatIsNotImplemented_IsNamedOnce_AndChangesNoResult()
+    {
+        const string Name = "POST /v1/jobs/parse (jobs written in HCL)";
+        const string Script = "for try in 1 2; do curl -s --noproxy '*' \"$NOMAD_ADDR/v1/jobs/parse\" -d '{}'; done";
+
+        string[][] modes = [["--strict-hints"], ["--strict-hints", "--sweep", "--failures=error,lag", .. Scaled]];
+        foreach (var flags in modes)
+        {
+            var (code, _, errors) = await ExecAsync(flags, Script);
+
+            Assert.Equal(0, code);
+            Assert.Single(errors.Split('\n'), line => line.Contains(Name, StringComparison.Ordinal));
+        }
+    }
+
+    [ToolsFact("sh", "curl", "setsid")]
+    public async Task ParallelRun_KeepsItsOutput_AndItsOrphan_WhenAnotherRunEnds()
+    {
+        // The run with the first failure ends when the other has an orphan. That one goes on when the first one's orphan is gone.
+        const string Script = $"""
+            orphan=$(sleep 600 >/dev/null 2>&1 & echo $!)
+            if ! {Read}; then
+                echo $orphan >first
+                until [ -s second ]; do sleep 0.05; done
+                echo one; exit 3
+            elif ! {Read}; then
+                echo $orphan >second
+                until [ -s first ] && ! kill -0 $(cat first); do sleep 0.05; done
+                kill -0 $orphan && echo two; exit 4
+            fi
+            """;
+        string[] flags = ["--sweep", "--parallel", "2", "--failures=error", "--depth", "2"];
+
+        var (_, _, errors) = await ExecAsync(flags, Script);
+
+        Assert.Matches(@"(?s)nodes#1, 1 run failed.*exit code 3.*\n  one\n.*nodes#2, 1 run failed.*exit code 4.*\n  two\n", errors);
+        Assert.Equal(2, errors.Split('\n').Count(line => line is "  one" or "  two"));
+    }
+
+    [ToolsTheory("sh", "curl", "setsid")]
+    [InlineData("kill -INT $PPID", 130)]
+    [InlineData("true", 1)]
+    public async Task InterruptOrTimeout_LeavesNoProcessOfParallelRuns(string interrupt, int expected)
+    {
+        var script = $"""
+            {Read} && {Read} && exit
+            (setsid sleep 600 & echo $! >>ids; env -i /bin/sh -c 'sleep 600 & echo $! >>ids')
+            echo $$ >>ids
+            until [ $(wc -l <ids) -ge 6 ]; do sleep 0.05; done
+            mkdir first && {interrupt}
+            exec sleep 600
+            """;
+        string[] flags = ["--sweep", "--parallel=2", "--failures=error", "--depth=2", "--run-timeout", expected == 1 ? "3s" : "2m"];
+
+        var (code, _, _) = await ExecAsync(flags, script);
+
+        Assert.Equal(expected, code);
+        Assert.DoesNotContain(File.ReadLines(Path.Combine(_directory.Path, "ids")), id => Directory.Exists($"/proc/{id}"));
     }
 
     private Task<(int Code, string Output, string Errors)> ExecAsync(string[] flags, string script) =>

@@ -121,7 +121,7 @@ internal sealed class SweepRunner(Func<SweepRun, Task> test, SweepOptions option
     {
         var isServiceRunning = clocks.WasServiceRunning || services.IsAnyRunning;
         var log = HostLog.Describe(clocks.Hosts.Select(host => host.Log));
-        var depth = options.Depth?.ToString(CultureInfo.InvariantCulture);
+        var depth = (RunName.NumberOfPoint(options.Only) ?? options.Depth)?.ToString(CultureInfo.InvariantCulture);
         var failures = string.Join(',', SweepFailures.Expand(options.Failures));
         var path = LinkPath.WithQuery(SweptClocks.Path, ("failures", failures), ("depth", depth));
         var seen = await link.GetAsync<SweepView>(path, cancellationToken);

@@ -119,13 +119,13 @@ internal sealed class ClusterPoints(
     private int Count(RequestShape shape, ClassifiedRequest request)
     {
         // Nearly all requests of a busy server end here, without a write.
-        if (_counts.GetValueOrDefault(shape) >= SweepPoint.MaxDepth)
+        if (_counts.GetValueOrDefault(shape) >= RunName.MaxDepth)
         {
             return 0;
         }
 
         var nth = _counts.AddOrUpdate(shape, 1, static (_, count) => count + 1);
-        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, SweepPoint.MaxDepth)), request.IsWrite, clock.Mode);
+        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, RunName.MaxDepth)), request.IsWrite, clock.Mode);
         return nth;
     }
 

@@ -38,7 +38,7 @@ internal sealed class PlannedBreak(PlannedRun run)
                 return ticket;
             }
 
-            if (_otherTopics.Count < SweepPoint.MaxDepth)
+            if (_otherTopics.Count < RunName.MaxDepth)
             {
                 _otherTopics.Add(topics);
             }

@@ -28,7 +28,7 @@ internal static class SweepControlEndpoints
         var query = new ControlQuery(request.Query, []);
         query.RejectOthers("failures", "depth");
         var failures = SweepFailure.ParseList(query.Text("failures"), "failures", query.Errors);
-        var depth = (int?)query.Number("depth", 1, SweepPoint.MaxDepth);
+        var depth = (int?)query.Number("depth", 1, RunName.MaxDepth);
         return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, story, mistakes);
     }
 

@@ -31,9 +31,6 @@ internal readonly record struct RequestShape(string Kind, string Route)
 /// <summary>The nth request of a shape.</summary>
 internal sealed record SweepPoint(RequestShape Shape, int Nth)
 {
-    /// <summary>The highest number that a point can have.</summary>
-    public const int MaxDepth = 100;
-
     public override string ToString() => $"{Shape}#{Nth}";
 }
 
@@ -46,10 +43,10 @@ internal sealed partial record PlannedRun(SweepPoint Point, SweepFailure Failure
     {
         var match = Name().Match(name);
         var nth = match.Success ? int.Parse(match.Groups["nth"].Value, CultureInfo.InvariantCulture) : 0;
-        if (nth is < 1 or > SweepPoint.MaxDepth)
+        if (nth is < 1 or > RunName.MaxDepth)
         {
             errors.Add($"{place}: '{name}' is not the name of a run. Use a form such as WRITE /v1/node/:id/drain#1:lost: "
-                + $"GET, WATCH, WRITE or DELETE, a route, a number from 1 to {SweepPoint.MaxDepth}, and a failure.");
+                + $"GET, WATCH, WRITE or DELETE, a route, a number from 1 to {RunName.MaxDepth}, and a failure.");
             return null;
         }
 

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace NomadNodes.Emulator;
 
 /// <summary>What the name of a run, such as <c>WRITE /v1/node/:id/drain#1:lost</c>, says about its failure.</summary>
@@ -5,6 +7,9 @@ internal static class RunName
 {
     /// <summary>The shape of the requests to which the failures of streams apply.</summary>
     public const string EventStream = "WATCH /v1/event/stream";
+
+    /// <summary>The highest number that a point can have.</summary>
+    public const int MaxDepth = 100;
 
     /// <summary>Gets the time from a crash to the restart.</summary>
     public static TimeSpan Downtime { get; } = TimeSpan.FromSeconds(20);
@@ -19,6 +24,13 @@ internal static class RunName
     public static TimeSpan Gap { get; } = TimeSpan.FromMinutes(1);
 
     public static string PointOf(string run) => run[..Math.Max(0, run.LastIndexOf(':'))];
+
+    /// <summary>Gets the number of a point, such as 8 for <c>GET /v1/nodes#8</c>. Returns null for any other name.</summary>
+    public static int? NumberOfPoint(string? name) =>
+        name?.Split('#') is [_, var text] && int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+        && number is >= 1 and <= MaxDepth
+            ? number
+            : null;
 
     /// <summary>Gets whether the failure ends only when time passes.</summary>
     public static bool TakesTime(string run) => FailureOf(run) is not ("error" or "lost" or "cut" or "closed");

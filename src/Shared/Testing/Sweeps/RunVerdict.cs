@@ -51,10 +51,10 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
             { Seen.Injections: [] } => new(RunResult.NotReached, NoEffect) { IsExcused = true },
             { Crash: CrashPhase.Ending } when passed >= TimeToReact => new(RunResult.Failed, NeverEnded),
             { Crash: not CrashPhase.Restarted } when RunName.IsCrash(run) =>
-                EndedEarly("The test ended before the crashed service was started again.", outcome),
-            _ when sinceNotice < TimeSpan.Zero => EndedEarly("The test ended during the gap, before the stream closed.", outcome),
+                EndedEarly("The test ended before the crashed service was started again."),
+            _ when sinceNotice < TimeSpan.Zero => EndedEarly("The test ended during the gap, before the stream closed."),
             { IsServiceRunning: true } when RunName.HidesAnEffect(run) && sinceNotice < LeastTimeToReact =>
-                EndedEarly("The test ended within a minute of the failure, so the service may not have reacted yet.", outcome),
+                EndedEarly("The test ended within a minute of the failure, so the service may not have reacted yet."),
             _ => new(RunResult.Passed),
         };
     }
@@ -62,13 +62,7 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
     private static bool HasReachedItsPoint(string run, SweepOutcome outcome) =>
         outcome.Seen.Points.Any(point => point.Name == RunName.PointOf(run));
 
-    private static RunVerdict EndedEarly(string reason, SweepOutcome outcome)
-    {
-        var why = outcome.ErrorAfterWaiting is { } error
-            ? $"\nThe sweep cannot prolong the last RunUntilAsync, because even the clean run then fails: {error.Split('\n')[0].TrimEnd()}"
-            : "";
-        return new(RunResult.NotTested, $"{reason} {Remedy}{why}");
-    }
+    private static RunVerdict EndedEarly(string reason) => new(RunResult.NotTested, $"{reason} {Remedy}");
 }
 
 internal enum RunResult

@@ -33,7 +33,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     /// <summary>Returns why the sweep cannot begin, or null if <see cref="Report"/> is complete.</summary>
     public async Task<string?> RunAsync(CancellationToken cancellationToken)
     {
-        if (setup.Only is { } only)
+        if (setup.OnlyRun is { } only)
         {
             if (setup.ComparesWithCleanRun && await runOnce(FirstOrder, cancellationToken) is { Error: not null } failed)
             {
@@ -54,18 +54,21 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         }
 
         var order = OrderAfter(clean, Stopwatch.GetElapsedTime(start));
-        var report = Report = new SweepReport(clean.Seen.Points, setup) { CleanMistakes = clean.Seen.Mistakes };
+        var report = Report = new SweepReport(PointsOf(clean), setup) { Clean = clean.Seen };
         await Parallel.ForEachAsync(
             report.Runs,
             new ParallelOptions { MaxDegreeOfParallelism = setup.ParallelRuns, CancellationToken = cancellationToken },
             async (run, stop) =>
             {
                 var (call, error) = RunName.IsProlonged(run) ? await TryWaitingAsync(clean, order, stop) : default;
-                var (own, outcome) = await RunWithReactionAsync(order with { Name = run, ProlongedCall = call }, stop);
+                var (own, outcome) = await RunWithReactionAsync(
+                    order with { Name = run, ProlongedCall = call, Reaction = Reaction.Timers }, stop);
                 outcome = outcome with { ErrorAfterWaiting = error };
                 // An interrupt during the repetition must not lose the finding.
                 var progress = report.Add(run, outcome);
-                var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed && await PassesAsync(own, stop);
+                var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed
+                    && !outcome.HasPassedAgain
+                    && await PassesAsync(own, stop);
                 setup.Progress(passesAgain ? report.Add(run, outcome with { HasPassedAgain = true }) : progress);
             });
         return null;
@@ -74,33 +77,46 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     /// <summary>Makes the clean runs only if they can change the result.</summary>
     private async Task<SweepOutcome> RunOnlyAsync(string run, CancellationToken stop)
     {
-        var outcome = await runOnce(FirstOrder with { Name = run }, stop);
+        var order = FirstOrder with { Name = run };
+        var outcome = await runOnce(order, stop);
         if (!outcome.HasEndedEarly)
         {
             return outcome;
         }
 
         var (call, error) = await TryWaitingAsync(await runOnce(FirstOrder, stop), FirstOrder, stop);
-        return call is null
-            ? outcome with { ErrorAfterWaiting = error }
-            : (await RunWithReactionAsync(FirstOrder with { Name = run, ProlongedCall = call }, stop)).Outcome;
+        if (call is null)
+        {
+            return outcome with { ErrorAfterWaiting = error };
+        }
+
+        var prolonged = order with { ProlongedCall = call, Reaction = Reaction.Timers };
+        var judged = outcome.Error is null ? RunWithReactionAsync(prolonged, stop) : ExcuseAsync(order, outcome, prolonged, stop);
+        return (await judged).Outcome;
     }
 
-    /// <summary>Makes a run with the longest time to react that the test can bear.</summary>
+    /// <summary>Makes a run with the order's time to react, or with the longest one that the test can bear.</summary>
     private async Task<(RunOrder Order, SweepOutcome Outcome)> RunWithReactionAsync(RunOrder order, CancellationToken stop)
     {
-        order = order with { Reaction = Reaction.Timers };
-        while (true)
-        {
-            var outcome = await runOnce(order, stop);
-            if (outcome is { Error: null } or { Reaction: Reaction.TwoMinutes }
-                || !await IsFailedByItsEndAsync(order with { Reaction = outcome.Reaction }, stop))
-            {
-                return (order, outcome with { IsShortened = order.Reaction is not Reaction.Timers });
-            }
+        var outcome = await runOnce(order, stop) with { IsShortened = order.Reaction is not Reaction.Timers };
+        var isExcusable = outcome is { Error: not null, Reaction: not Reaction.TwoMinutes }
+            && await IsFailedByItsEndAsync(order with { Reaction = outcome.Reaction }, stop);
+        return isExcusable ? await ExcuseAsync(order, outcome, order with { Reaction = outcome.Reaction - 1 }, stop) : (order, outcome);
+    }
 
-            order = order with { Reaction = outcome.Reaction - 1 };
+    /// <summary>
+    /// Replaces a failed run by one with another end. A failure that does not repeat depends on chance and not on the end, so it stays.
+    /// </summary>
+    private async Task<(RunOrder Order, SweepOutcome Outcome)> ExcuseAsync(
+        RunOrder order, SweepOutcome failed, RunOrder otherEnd, CancellationToken stop)
+    {
+        if (await runOnce(order, stop) is { Error: null })
+        {
+            return (order, failed with { HasPassedAgain = true });
         }
+
+        var (own, outcome) = await RunWithReactionAsync(otherEnd, stop);
+        return (own, outcome with { ExcusedErrors = [failed.Error!, .. outcome.ExcusedErrors] });
     }
 
     /// <summary>
@@ -158,8 +174,9 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
             var text = clean.Explain(clean.Error);
             // The story has only the mistakes of the default cluster.
             var others = clean.Seen.Mistakes.Where(mistake => !text.Contains(mistake.Text, StringComparison.Ordinal));
+            var mistakes = others.Select(one => $"{one.Level}: {one.Kind}: {one.Text}");
             return "The clean run has failed, without an injected failure. A sweep needs a test that passes.\n"
-                + SweepReport.Indent(string.Join('\n', [text, .. others.Select(one => $"{one.Level}: {one.Kind}: {one.Text}")]));
+                + SweepReport.Indent(string.Join('\n', [text, .. mistakes, .. NotImplementedText.LinesOf(clean.Seen.NotImplemented)]));
         }
 
         if (clean.Seen.Points.Count == 0)
@@ -167,7 +184,14 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
             return "The sweep has no point, because no request of a service has reached the server. Hidden requests are no points.";
         }
 
-        var runs = clean.Seen.Points.SelectMany(point => point.Runs).ToList();
+        if (PointsOf(clean).Count == 0)
+        {
+            var last = clean.Seen.Points.GroupBy(point => point.Name.Split('#')[0], (_, points) => points.Last().Name);
+            return $"The clean run has no request at the point {setup.OnlyPoint}. It has reached these points:\n"
+                + SweepReport.Indent(string.Join('\n', last));
+        }
+
+        var runs = PointsOf(clean).SelectMany(point => point.Runs).ToList();
         if (runs.Count == 0)
         {
             return "The sweep has no run, because none of its failures applies to a point. A lost response needs a write, "
@@ -175,11 +199,15 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
                 + "The failures cut, closed and gap need an event stream.";
         }
 
-        return clean.Seen.HasStoppedClock && !clean.HasRunTheClock && runs.Exists(RunName.TakesTime)
+        // Like a single run, the few runs of a point each show whether they need the clock.
+        return setup.OnlyPoint is null && clean.Seen.HasStoppedClock && !clean.HasRunTheClock && runs.Exists(RunName.TakesTime)
             ? "The sweep cannot begin, because the clean run took no step of its manual clock, and most failures end only when time "
                 + $"passes. {setup.Terms.HowToMoveTheClock}"
             : null;
     }
+
+    private List<PointView> PointsOf(SweepOutcome clean) =>
+        [.. clean.Seen.Points.Where(point => setup.OnlyPoint is null || point.Name == setup.OnlyPoint)];
 
     private RunOrder OrderAfter(SweepOutcome clean, TimeSpan duration)
     {

@@ -40,6 +40,9 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
     /// <summary>Gets whether the run was made again with less time to react, because the test cannot bear the whole time.</summary>
     public bool IsShortened { get; init; }
 
+    /// <summary>Gets how the run failed at each other end, which the sweep has excused.</summary>
+    public IReadOnlyList<string> ExcusedErrors { get; init; } = [];
+
     /// <summary>Gets how the clean run fails if its last RunUntilAsync goes on, or null.</summary>
     public string? ErrorAfterWaiting { get; init; }
 

@@ -15,8 +15,8 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     /// <summary>Gets the names of all runs, in their order.</summary>
     public IReadOnlyList<string> Runs { get; } = [.. points.SelectMany(point => point.Runs)];
 
-    /// <summary>Gets the warnings and hints of the clean run.</summary>
-    public IReadOnlyList<SweepMistake> CleanMistakes { get; init; } = [];
+    /// <summary>Gets what the server has seen of the clean run, or null if the sweep has only one run.</summary>
+    public SweepView? Clean { get; init; }
 
     public IReadOnlyList<string> Passed => NamesOf(RunResult.Passed);
 
@@ -89,6 +89,8 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
 
     private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
+    private static string FirstLine(string text) => text.TrimStart().Split('\n')[0].TrimEnd();
+
     private static string LaterTimers(List<JudgedRun> runs)
     {
         var advice = runs.Exists(run => run.Outcome.IsShortened)
@@ -134,6 +136,17 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
                 : "No run has tested anything.";
         }
 
+        if (setup.ParallelRuns > 1 && Runs.Count > 1 && With(RunResult.Failed).Exists(run => run.Outcome.Seen.Injections.Count == 0))
+        {
+            yield return "A run failed before it got its failure, while other runs were in progress. If the runs share something, such as "
+                + $"the variable NOMAD_ADDR, a static field, a port or a file, use {setup.Terms.OneAtATime}.";
+        }
+
+        if (Results.Select(run => run.Outcome.ErrorAfterWaiting).OfType<string>().FirstOrDefault() is { } error)
+        {
+            yield return $"The sweep cannot prolong the last RunUntilAsync, because even the clean run then fails: {FirstLine(error)}";
+        }
+
         if (!setup.RealTime && Results.Exists(run => run.Outcome.HasRunTheClock || run.Outcome.Seen.Clocks.Any(clock => clock != "real")))
         {
             yield return $"Timeouts and retries in real time were not tested. To test them, use {setup.Terms.RealTime}.";
@@ -174,7 +187,9 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         .. ByReason(RunResult.NotTested, "These runs were not tested:"),
         .. ByReason(RunResult.NotReached, "These runs were not reached:"),
         .. Caveats(),
+        .. Excuses(),
         .. Mistakes(),
+        .. NotImplemented(),
     ];
 
     private string Finding(string point, List<JudgedRun> runs)
@@ -199,10 +214,25 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         group run.Name by run.Outcome.Caveat! into same
         select Lines(["These runs have passed, but need a look:", .. List([.. same]), same.Key]);
 
+    // Each one is listed, because the harm of a bug can also be gone at another end.
+    private string[] Excuses()
+    {
+        const string Title = "These runs failed twice when they ended at another time. The sweep has excused that, because the test's "
+            + "result depends on when it ends. Check that no bug has caused these failures:";
+        var lines = Results.SelectMany(run => run.Outcome.ExcusedErrors.Select(error => Indent($"{run.Name}: {FirstLine(error)}")));
+        return lines.Distinct().ToList() is [_, ..] excused ? [Lines([Title, .. excused])] : [];
+    }
+
+    private string[] NotImplemented()
+    {
+        var requests = (Clean?.NotImplemented ?? []).Concat(Results.SelectMany(run => run.Outcome.Seen.NotImplemented));
+        return NotImplementedText.LinesOf(requests) is [_, ..] lines ? [Lines(lines)] : [];
+    }
+
     private IEnumerable<string> Mistakes()
     {
         var results = Results;
-        var sightings = CleanMistakes.Select(mistake => (Mistake: mistake, Run: "the clean run"))
+        var sightings = (Clean?.Mistakes ?? []).Select(mistake => (Mistake: mistake, Run: "the clean run"))
             .Concat(results.SelectMany(run => run.Outcome.Seen.Mistakes.Select(mistake => (Mistake: mistake, Run: run.Name))));
         foreach (var same in sightings.GroupBy(one => (one.Mistake.Kind, one.Mistake.Key)))
         {

@@ -3,8 +3,12 @@ namespace NomadNodes.Emulator;
 /// <summary>The options of a sweep that its loop and its report need.</summary>
 internal sealed record SweepSetup(SweepTerms Terms)
 {
-    /// <summary>Gets the name of the only run, or null for all runs.</summary>
+    /// <summary>Gets the name of the only run or of the only point, or null for all runs.</summary>
     public string? Only { get; init; }
+
+    public string? OnlyPoint => RunName.NumberOfPoint(Only) is null ? null : Only;
+
+    public string? OnlyRun => OnlyPoint is null ? Only : null;
 
     /// <summary>Gets the real time after which a run hangs, or null for the default.</summary>
     public TimeSpan? RunTimeout { get; init; }
@@ -15,7 +19,7 @@ internal sealed record SweepSetup(SweepTerms Terms)
     /// <summary>Gets whether failures take real time.</summary>
     public bool RealTime { get; init; }
 
-    /// <summary>Gets whether runs are judged against the clean run, so that <see cref="Only"/> needs it, too.</summary>
+    /// <summary>Gets whether runs are judged against the clean run, so that <see cref="OnlyRun"/> needs it, too.</summary>
     public bool ComparesWithCleanRun { get; init; }
 
     public int ParallelRuns { get; init; } = 1;
@@ -30,5 +34,11 @@ internal sealed record SweepSetup(SweepTerms Terms)
 /// <param name="RequireAll">The name of that option.</param>
 /// <param name="RealTime">The name of that option.</param>
 /// <param name="StreamFailures">The option that adds the failures of event streams to the usual ones.</param>
+/// <param name="OneAtATime">The option with which the runs follow each other.</param>
 internal sealed record SweepTerms(
-    Func<string, string> HowToRepeat, string HowToMoveTheClock, string RequireAll, string RealTime, string StreamFailures);
+    Func<string, string> HowToRepeat,
+    string HowToMoveTheClock,
+    string RequireAll,
+    string RealTime,
+    string StreamFailures,
+    string OneAtATime);

@@ -18,8 +18,7 @@ public sealed class RunVerdictTests
     [InlineData("lost", 0, "", "Passed", "")]
     [InlineData("lost", 0, "runs error", "Failed", "broken")]
     [InlineData("lost", 59, "runs", "NotTested", "Clock.RunForAsync")]
-    [InlineData("lost", 0, "runs impatient", "NotTested", "the clean run then fails: too late")]
-    [InlineData("lost", 60, "runs impatient", "Passed", "")]
+    [InlineData("lost", 60, "runs", "Passed", "")]
     [InlineData("slow", 45, "runs", "NotTested", "within a minute")]
     [InlineData("crash-before", 0, "", "NotTested", "before the crashed service was started again")]
     [InlineData("crash-before", 10, "runs Down", "NotTested", "before the crashed service was started again")]
@@ -49,7 +48,6 @@ public sealed class RunVerdictTests
         {
             Untested = words.Contains("stalled") ? "no steps" : null,
             IsServiceRunning = words.Contains("runs"),
-            ErrorAfterWaiting = words.Contains("impatient") ? "too late" : null,
             Crash = Enum.TryParse<CrashPhase>(words[^1], out var phase) ? phase : CrashPhase.None,
         };
 

@@ -4,7 +4,9 @@ namespace NomadNodes.Tests.Emulator;
 
 public sealed class SweepReportTests
 {
-    private static readonly SweepSetup Setup = new(new SweepTerms(run => run, "", "--require-all", "--real-time", "--failures cut"));
+    private static readonly SweepSetup Setup =
+        new(new SweepTerms(run => run, "", "--require-all", "--real-time", "--failures cut", "--parallel 1"));
+
     private static readonly SweepView Injected = new([], null, [new("", default, "GET /v1/nodes", "500")], ["real"], Steps: 0, Story: "");
 
     [Fact]
@@ -85,6 +87,40 @@ public sealed class SweepReportTests
         var report = new SweepReport([new PointView(point, [run])], Setup with { Only = isOnly ? run : null });
 
         Assert.Equal(expected, report.ToString().Contains("use --failures cut.", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(4, false, true)]
+    [InlineData(1, false, false)]
+    [InlineData(4, true, false)]
+    public void Summary_NamesTheOption_IfAParallelRunFailedBeforeItsFailure(int parallelRuns, bool isInjected, bool expected)
+    {
+        var failed = new SweepOutcome("broken", isInjected ? Injected : Injected with { Injections = [] });
+
+        var report = ReportOf(2, Setup with { ParallelRuns = parallelRuns }, failed, new(null, Injected));
+
+        Assert.Equal(expected, report.ToString().Contains("use --parallel 1.", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void FailureOfTheProlongedCleanRun_IsShownOnce_AlsoIfAllRunsPass()
+    {
+        var passed = new SweepOutcome(null, Injected) { ErrorAfterWaiting = "too late\nat line 7" };
+
+        var lines = ReportOf(2, Setup, passed, passed).ToString().Split(Environment.NewLine);
+
+        Assert.Single(lines, line => line.EndsWith("even the clean run then fails: too late", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void EachExcusedRun_IsNamed_WithTheFirstLineOfItsFailure()
+    {
+        var excused = new SweepOutcome(null, Injected) { ExcusedErrors = ["a second backup\nat line 7"] };
+
+        var report = ReportOf(12, Setup, [.. Enumerable.Repeat(excused, 12)]);
+
+        Assert.True(report.HasPassed);
+        Assert.Equal(report.Runs.Select(run => $"  {run}: a second backup"), report.ToString().Split(Environment.NewLine)[^12..]);
     }
 
     [Fact]
