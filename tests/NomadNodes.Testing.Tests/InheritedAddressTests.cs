@@ -131,43 +131,25 @@ public sealed class InheritedAddressTests : IAsyncLifetime
         Assert.Empty(_received);
     }
 
-    [Fact]
-    public async Task StartService_GuardsAHostEverywhere()
-    {
-        var service = new Service(ShellsAddress);
-        var address = new TaskCompletionSource<Uri>(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        await Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(async run =>
-        {
-            run.StartService(() =>
-            {
-                var builder = WebApplication.CreateSlimBuilder();
-                service.AddTo(builder.WebHost.UseUrls("http://127.0.0.1:0"));
-                var app = builder.Build();
-                app.Lifetime.ApplicationStarted.Register(() => address.SetResult(new Uri(app.Urls.Single())));
-                return app;
-            });
-            await GetAsync(await address.Task, "");
-            await service.ExecuteTask!;
-        }));
-        await service.Disposal;
-
-        Assert.Empty(_received);
-        Assert.Equal(Service.Places, service.Refused.Distinct().Order());
-    }
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task StartService_GuardsAnAppThatTheServiceRunsItself(bool isBuiltEarlier)
+    public async Task StartService_GuardsAHostEverywhere_AlsoIfTheServiceRunsIt(bool runsItself)
     {
         var service = new Service(ShellsAddress);
         var address = new TaskCompletionSource<Uri>(TaskCreationOptions.RunContinuationsAsynchronously);
 
         await Assert.ThrowsAsync<NomadAssertionException>(() => NomadSweep.RunAsync(async run =>
         {
-            var earlier = isBuiltEarlier ? Build() : null;
-            run.StartService(stop => ((IHost)(earlier ?? Build())).RunAsync(stop));
+            if (runsItself)
+            {
+                run.StartService(stop => Build().RunAsync(stop));
+            }
+            else
+            {
+                run.StartService(Build);
+            }
+
             await GetAsync(await address.Task, "");
             await service.ExecuteTask!;
         }));
@@ -176,7 +158,7 @@ public sealed class InheritedAddressTests : IAsyncLifetime
         Assert.Empty(_received);
         Assert.Equal(Service.Places, service.Refused.Distinct().Order());
 
-        WebApplication Build()
+        IHost Build()
         {
             var builder = WebApplication.CreateSlimBuilder();
             service.AddTo(builder.WebHost.UseUrls("http://127.0.0.1:0"));
