@@ -45,6 +45,33 @@ public sealed class NewProcessTests : IDisposable
         Assert.Equal("ready", await StatusAsync(server, Dead));
     }
 
+    [Theory]
+    [InlineData(false, "10m", "disconnected", Live)]
+    [InlineData(false, "2h", "down", Live)]
+    [InlineData(true, "10m", "ready", Dead)]
+    public async Task MachineOfADisconnectedNode_StaysOff_UntilItIsStarted(bool isStarted, string time, string status, string runsOn)
+    {
+        await using (var first = await StartAsync())
+        {
+            await AddNodeAsync(first, Dead);
+            await RunAsync(first, "web", "service", """ "Disconnect": {"LostAfter": 3600000000000, "Reconcile": "keep_original"}, """);
+            await AddNodeAsync(first, Live);
+            await first.SendOkAsync("PUT", $"/_emulator/node/{Dead}/terminate");
+            await AdvanceAsync(first, "2m");
+        }
+
+        await using var server = await StartAsync();
+        if (isStarted)
+        {
+            await server.SendOkAsync("PUT", $"/_emulator/node/{Dead}/reboot");
+        }
+
+        await AdvanceAsync(server, time);
+
+        Assert.Equal(status, await StatusAsync(server, Dead));
+        Assert.Equal(runsOn, Assert.Single(await RunningAsync(server, "web")).GetProperty("NodeID").GetString());
+    }
+
     [Fact]
     public async Task PurgedNode_DoesNotJoinAgain()
     {

@@ -13,8 +13,8 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
     public static SavedAgents None { get; } = new(ImmutableDictionary<UuidKey, NodeAgentState>.Empty, [], 0);
 
     /// <summary>
-    /// Infers the agents of a state that a new process has loaded, because they are not stored. A machine whose node is down for missed
-    /// heartbeats is off. The client of this agent starts with the process.
+    /// Infers the agents of a state that a new process has loaded, because they are not stored. A machine whose node is down or
+    /// disconnected for missed heartbeats is off. The client of this agent starts with the process.
     /// </summary>
     public static SavedAgents InferFrom(Snapshot stored, DateTimeOffset now)
     {
@@ -22,7 +22,9 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         var states = new Dictionary<UuidKey, NodeAgentState>();
         foreach (var (id, row) in stored.Nodes.Rows)
         {
-            if (id != ownClient && row.Record.Status == NodeStatus.Down && NodeStatusRules.MissedHeartbeatAt(row.Record) is not null)
+            if (id != ownClient
+                && row.Record.Status is NodeStatus.Down or NodeStatus.Disconnected
+                && NodeStatusRules.MissedHeartbeatAt(row.Record) is not null)
             {
                 states[id] = new NodeAgentState { Phase = new AgentPhase.Off(), Since = now };
             }
