@@ -161,8 +161,8 @@ internal sealed record HeartbeatPlan(NodeAgentState Agent, bool IsReturn, DateTi
             return From + RejoinDelay;
         }
 
-        // An agent that was silent sends a heartbeat as soon as possible. An agent that was never silent has lost one heartbeat and sends
-        // the next one after the usual time. This time is counted from now, because the state can come from another time.
-        return Agent.Since >= From ? now : now + ttl;
+        // An agent that was silent sends a heartbeat as soon as possible. Any other agent has lost one heartbeat and sends the next one
+        // after the usual time. This time is counted from now, because the state can come from another time.
+        return Agent.Since >= From && !Agent.IsLostAfterResuming ? now : now + ttl;
     }
 }

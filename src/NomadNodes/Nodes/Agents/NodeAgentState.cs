@@ -41,6 +41,9 @@ internal sealed record NodeAgentState
     /// </summary>
     public DateTimeOffset? Since { get; init; }
 
+    /// <summary>Gets whether the node was expired or purged after the agent had resumed. A manual clock's time cannot tell that.</summary>
+    public bool IsLostAfterResuming { get; init; }
+
     /// <summary>Gets the status that the agent has reported and that its heartbeats repeat, or null for ready.</summary>
     public string? ReportedStatus { get; init; }
 

@@ -47,7 +47,13 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         var now = clock.GetUtcNow();
         Change(id, state => state.IsSilenced == silent
             ? state
-            : state with { IsSilenced = silent, IsSilencedInDrain = silent && isDraining, Since = state.IsOff ? state.Since : now });
+            : state with
+            {
+                IsSilenced = silent,
+                IsSilencedInDrain = silent && isDraining,
+                Since = state.IsOff ? state.Since : now,
+                IsLostAfterResuming = false,
+            });
     }
 
     public void SetReachable(UuidKey id, bool reachable) =>
@@ -151,6 +157,10 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         var now = clock.GetUtcNow();
         Change(id, state => state with { LastHeartbeat = now });
     }
+
+    /// <summary>Records that the servers expire or purge a node, which an agent that runs notices with its next heartbeat.</summary>
+    public void RecordLoss(UuidKey id) =>
+        Change(id, state => state is { Silent: false, Since: not null } ? state with { IsLostAfterResuming = true } : state);
 
     /// <summary>
     /// Records a contact other than a heartbeat. Nomad: such a contact also extends the time until the next heartbeat is due.

@@ -81,7 +81,11 @@ internal sealed class NodeAgents(
     /// <summary>
     /// Handles a missed heartbeat. Returns the index of the write, or 0 for a node that is already down, because no heartbeat is due.
     /// </summary>
-    public Task<Outcome<ulong>> ExpireAsync(UuidKey id) => store.WriteAsync(write => statuses.Expire(write, id));
+    public Task<Outcome<ulong>> ExpireAsync(UuidKey id) => store.WriteAsync(write =>
+    {
+        states.RecordLoss(id);
+        return statuses.Expire(write, id);
+    });
 
     /// <summary>Handles a missed heartbeat if the state of the agent is still <paramref name="decidedOn"/>. Otherwise, returns 0.</summary>
     public Task<Outcome<ulong>> ExpireAsync(UuidKey id, NodeAgentState decidedOn) =>

@@ -29,6 +29,7 @@ internal static class PurgedAgents
 
         // Nomad: a client that has had allocations is back at once, and any other with its next heartbeat.
         var noticesAtOnce = !write.AllocsOnNode(id).IsEmpty && !mode.ApiVersion.Has(VersionRules.PurgeIsNoticedOnlyByHeartbeat);
+        states.RecordLoss(id);
         states.SetPhase(id, new AgentPhase.Purged(node, write.Now.ToDateTimeOffset(), noticesAtOnce));
     }
 
