@@ -42,18 +42,17 @@ internal static class AgentEndpoints
     private static Response Read(PlainRequest request, Func<byte[]> body) =>
         request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.RejectedToken, out var error) ? Response.Json(body()) : error;
 
-    private static Response ReadSelf(PlainRequest request, AgentSelf self, NodeClientFinder finder, Callers callers)
+    private static Response ReadSelf(PlainRequest request, AgentSelf self, NodeClientFinder finder)
     {
         if (!request.AuthorizeInAnyRegion(Permission.AgentRead, ServerErrors.BadToken, out var error))
         {
             return error;
         }
 
-        if (request.Version.Has(VersionRules.AgentSelfRefusesNodeSecret)
-            && callers.Identify(request.Token).Succeeded(out var caller, out _)
-            && caller.Node is not null)
+        var receiver = request.Receiver(finder);
+        if ((receiver is not null || request.Version.Has(VersionRules.AgentSelfRefusesNodeSecret)) && !request.RequireAclToken(out error))
         {
-            return AclErrors.NoToken;
+            return error;
         }
 
         var connection = request.Context.Connection;
@@ -61,7 +60,7 @@ internal static class AgentEndpoints
         // A socket for both families reports 127.0.0.1 as ::ffff:127.0.0.1.
         var host = local.IsIPv4MappedToIPv6 ? local.MapToIPv4() : local;
         var http = (host.ToString(), connection.LocalPort);
-        return Response.Json(request.Receiver(finder) is { } node ? self.DescribeClient(node, http) : self.Describe(http));
+        return Response.Json(receiver is null ? self.Describe(http) : self.DescribeClient(receiver, http));
     }
 
     private static Response ListMembers(ReadRequest request, AgentSelf self) =>
@@ -106,7 +105,9 @@ internal static class AgentEndpoints
             return node.Length > 0 ? unknown : ServerErrors.UnknownServer(server);
         }
 
-        return Response.Json(AgentHost.Describe(node.Length > 0 ? node : self.Id));
+        return targets.ValidateToken(request, node, server) is { } refused
+            ? refused
+            : Response.Json(AgentHost.Describe(node.Length > 0 ? node : self.Id));
     }
 
     /// <summary>Nomad: the request is authorized before its body is read.</summary>
@@ -125,10 +126,17 @@ internal static class AgentEndpoints
         return schedulers.Configure(body) is { } invalid ? invalid : Response.Json(schedulers.Configuration());
     }
 
-    private static Response ListServers(PlainRequest request, AgentSelf self, ServerSet servers, NodeClientFinder finder) =>
-        self.HasClient || request.Receiver(finder) is not null
+    private static Response ListServers(PlainRequest request, AgentSelf self, ServerSet servers, NodeClientFinder finder)
+    {
+        if (!self.HasClient && request.Receiver(finder) is null)
+        {
+            return ServerErrors.NoClient;
+        }
+
+        return request.RequireAclToken(out var error)
             ? Read(request, () => StatusEndpoints.ListOf([.. servers.Describe().Peers.Select(peer => peer.Address)]))
-            : ServerErrors.NoClient;
+            : error;
+    }
 
     /// <summary>A client always uses the servers of its cluster, so the new list has no effect.</summary>
     private static Response SetServers(WriteRequest request, AgentSelf self, NodeClientFinder finder)
@@ -143,7 +151,9 @@ internal static class AgentEndpoints
             return ServerErrors.MissingServers;
         }
 
-        return request.AuthorizeInAnyRegion(Permission.AgentWrite, out var error) ? Response.Empty : error;
+        return request.RequireAclToken(out var error) && request.AuthorizeInAnyRegion(Permission.AgentWrite, out error)
+            ? Response.Empty
+            : error;
     }
 
     /// <summary>Nomad: this endpoint requires no permission.</summary>

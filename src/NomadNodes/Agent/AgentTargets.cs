@@ -1,4 +1,5 @@
 using NomadNodes.Errors;
+using NomadNodes.Http;
 using NomadNodes.Nodes;
 
 namespace NomadNodes.Agent;
@@ -23,5 +24,12 @@ internal sealed class AgentTargets(AgentSelf self, NodeClientFinder nodes)
         return serverId.Length == 0 || serverId == Leader || serverId == self.MemberName || serverId == self.Id
             ? null
             : MonitorErrors.UnknownServer(serverId);
+    }
+
+    /// <summary>Returns null unless the agent is a client that does not know the token.</summary>
+    public ApiError? ValidateToken(EndpointRequest request, string nodeId, string serverId)
+    {
+        var isClient = nodeId.Length > 0 || (serverId.Length == 0 && request.Receiver(nodes) is not null);
+        return isClient && !request.RequireAclToken(out var error) ? error : null;
     }
 }

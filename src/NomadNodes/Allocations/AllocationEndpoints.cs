@@ -41,9 +41,14 @@ internal static class AllocationEndpoints
             return invalid;
         }
 
-        return request.Authenticate(out _, out var error)
-            ? Response.Find(await allocations.FindAsync(id, request.Options, request.Aborted), AllocationErrors.NotFound)
-            : error;
+        if (!request.Authenticate(out var caller, out var error))
+        {
+            return error;
+        }
+
+        // Nomad: the secret of a node can read each allocation, also one of another node.
+        var options = caller.Node is null ? request.Options : request.Options with { Permissions = null };
+        return Response.Find(await allocations.FindAsync(id, options, request.Aborted), AllocationErrors.NotFound);
     }
 
     private static async Task<Response> StopAsync(string id, WriteRequest request, AllocationStops stops)

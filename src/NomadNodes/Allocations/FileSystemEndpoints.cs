@@ -53,9 +53,7 @@ internal static class FileSystemEndpoints
             return invalid;
         }
 
-        if (!request.Authenticate(out _, out var error)
-            || !request.ReachAllocation(finder, allocationId).Succeeded(out var alloc, out error)
-            || !request.Require(Permission.Namespace(alloc.Namespace, action.Capability), out error)
+        if (!request.ReachAllocation(finder, allocationId, action.Capability).Succeeded(out var alloc, out var error)
             || !action.Read(request, alloc).Succeeded(out var response, out error))
         {
             return action.ErrorOf(error);

@@ -29,6 +29,9 @@ internal sealed class Access(RegionRule region, Callers callers, CurrentMode mod
     public Outcome<Caller> Identify(string regionName, string token) =>
         ErrorForRegion(regionName) is { } error ? error : callers.Identify(token);
 
+    /// <summary>Gets whether a token is the secret of a node.</summary>
+    public bool IsNodeSecret(string token) => callers.Identify(token).Succeeded(out var caller, out _) && caller.Node is not null;
+
     /// <summary>
     /// Returns null if the region is known and its leader responds. Nomad: this is the point at which a request is passed to the leader.
     /// </summary>

@@ -22,7 +22,8 @@ internal static class MonitorEndpoints
         if (!MonitorRequest.Bind(request.Query).Succeeded(out var monitor, out var error)
             || (error = request.ParameterError) is not null
             || !request.Authorize(Permission.AgentRead, out error)
-            || (error = targets.Validate(monitor.NodeId, monitor.ServerId)) is not null)
+            || (error = targets.Validate(monitor.NodeId, monitor.ServerId)) is not null
+            || (error = targets.ValidateToken(request, monitor.NodeId, monitor.ServerId)) is not null)
         {
             return error;
         }

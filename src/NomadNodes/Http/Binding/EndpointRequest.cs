@@ -96,6 +96,13 @@ internal abstract class EndpointRequest(HttpContext context, Access access)
     public bool Identify([NotNullWhen(true)] out Caller? caller, [NotNullWhen(false)] out ApiError? error) =>
         access.Identify(Region, Token).Succeeded(out caller, out error);
 
+    /// <summary>Checks that the token is not the secret of a node. Nomad: clients reject these secrets, even their own.</summary>
+    public bool RequireAclToken([NotNullWhen(false)] out ApiError? error)
+    {
+        error = access.IsNodeSecret(Token) ? AclErrors.NoToken : null;
+        return error is null;
+    }
+
     /// <summary>Nomad: if ACLs are disabled, endpoints under /v1/acl return an error before they check the token.</summary>
     public bool RequireAcl([NotNullWhen(false)] out ApiError? error)
     {

@@ -35,9 +35,23 @@ internal static class NodeClientEndpoints
     public static Node? Receiver(this EndpointRequest request, NodeClientFinder finder) =>
         finder.NodeAt(request.Context.Connection.LocalIpAddress);
 
-    /// <summary>Finds the allocation of a request to a client.</summary>
-    public static Outcome<Allocation> ReachAllocation(this EndpointRequest request, NodeClientFinder finder, string id) =>
-        finder.FindAllocation(id, request.Receiver(finder));
+    /// <summary>Finds the allocation of a request to a client, and checks that the caller has the capability in its namespace.</summary>
+    public static Outcome<Allocation> ReachAllocation(
+        this EndpointRequest request, NodeClientFinder finder, string id, NamespaceCapability capability)
+    {
+        var receiver = request.Receiver(finder);
+        return request.Authenticate(out _, out var error)
+            && finder.FindAllocation(id, receiver).Succeeded(out var alloc, out error)
+            && (IsForwarded(alloc.NodeID, receiver, finder) || request.RequireAclToken(out error))
+            && request.Require(Permission.Namespace(alloc.Namespace, capability), out error)
+            && request.RequireAclToken(out error)
+                ? alloc
+                : error;
+    }
+
+    /// <summary>Nomad: a server checks the permission before it forwards a request. Only then does the client check the token.</summary>
+    private static bool IsForwarded(string nodeId, Node? receiver, NodeClientFinder finder) =>
+        nodeId != (receiver?.ID ?? finder.LocalClientId);
 
     private static Response ReadStats(ReadRequest request, NodeClientFinder finder, HostStats hostStats) =>
         FindNode(request, finder, Permission.NodeRead, ClientErrors.NodeMissing, unknownStatus: 404).Succeeded(out var node, out var error)
@@ -88,14 +102,14 @@ internal static class NodeClientEndpoints
     }
 
     private static Response ReadAllocationStats(string id, ReadRequest request, NodeClientFinder finder, AllocationStats allocationStats) =>
-        FindAllocation(id, request, finder).Succeeded(out var alloc, out var error)
+        request.ReachAllocation(finder, id, NamespaceCapability.ReadJob).Succeeded(out var alloc, out var error)
             ? Response.Json(allocationStats.Of(alloc, request.Query.Get("task")))
             : error;
 
     /// <summary>Simulated clients do not run checks, so only an allocation without any has a true result.</summary>
     private static Response ReadChecks(string id, ReadRequest request, NodeClientFinder finder, RequestCounters counters)
     {
-        if (!FindAllocation(id, request, finder).Succeeded(out var alloc, out var error))
+        if (!request.ReachAllocation(finder, id, NamespaceCapability.ReadJob).Succeeded(out var alloc, out var error))
         {
             return error;
         }
@@ -105,13 +119,6 @@ internal static class NodeClientEndpoints
             ? counters.Refuse(request.Context, "the results of health checks")
             : Response.Json("null"u8.ToArray());
     }
-
-    private static Outcome<Allocation> FindAllocation(string id, ReadRequest request, NodeClientFinder finder) =>
-        request.Authenticate(out _, out var error)
-        && request.ReachAllocation(finder, id).Succeeded(out var alloc, out error)
-        && request.Require(Permission.Namespace(alloc.Namespace, NamespaceCapability.ReadJob), out error)
-            ? alloc
-            : error;
 
     private static async Task<Response> IntroduceAsync(WriteRequest request, NodeTokens tokens)
     {
@@ -146,12 +153,17 @@ internal static class NodeClientEndpoints
             return missing;
         }
 
-        if (!request.Authorize(permission, out var error))
+        if ((!IsForwarded(id, receiver, finder) && !request.RequireAclToken(out var error)) || !request.Authorize(permission, out error))
         {
             return error;
         }
 
         // An agent needs no path from the server to respond for its own node.
-        return id == receiver?.ID ? receiver : finder.Find(id, unknownStatus);
+        if (id == receiver?.ID)
+        {
+            return receiver;
+        }
+
+        return finder.Find(id, unknownStatus).Succeeded(out var node, out error) && request.RequireAclToken(out error) ? node : error;
     }
 }
