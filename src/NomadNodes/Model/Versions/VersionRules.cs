@@ -89,6 +89,7 @@ internal static class VersionRules
     public const ApiVersion JobStatusIgnoresDeployments = V1_6 | V1_7 | V1_9 | V1_11;
     public const ApiVersion MaxRunDurationIsIgnored = V1_6 | V1_7 | V1_9 | V1_11;
     public const ApiVersion DrainMovesUnknownAllocations = V1_6 | V1_7 | V1_9;
+    public const ApiVersion DisconnectedBatchIsReplaced = V1_6 | V1_7 | V1_9;
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
     public const ApiVersion StoppedAllocationsKeepStates = V1_6 | V1_7 | V1_9;
     public const ApiVersion UnknownAllocationsRecordNoAttempt = V1_6 | V1_7 | V1_9;

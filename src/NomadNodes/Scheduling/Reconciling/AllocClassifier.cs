@@ -171,6 +171,12 @@ internal sealed class AllocClassifier(Job job, string evalId, Func<string, Node?
             return AllocAction.Kept;
         }
 
+        // Nomad: batch work is replaced only when it is lost. The evaluation for its replacement still runs, and places nothing.
+        if (_isBatch && !version.Has(VersionRules.DisconnectedBatchIsReplaced))
+        {
+            return AllocAction.Kept;
+        }
+
         if (group.ReplacesAtOnce(version))
         {
             return AllocAction.RescheduleNow;
