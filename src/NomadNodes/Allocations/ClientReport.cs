@@ -64,7 +64,8 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
 
         if (alloc.ClientStatus == AllocClientStatus.Unknown && changed.ClientStatus != AllocClientStatus.Unknown)
         {
-            Reconnect(changed);
+            CancelFollowUp(alloc);
+            Evaluate(changed, EvalTrigger.Reconnect);
         }
         else if (changed.ClientStatus == AllocClientStatus.Failed
             && alloc.ClientStatus != AllocClientStatus.Failed
@@ -79,23 +80,22 @@ internal sealed class ClientReport(WriteTransaction write, Node node, Func<Guid>
         alloc.FollowupEvalID.Length == 0
         && RescheduleRules.IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, write.Now);
 
-    // Nomad: the evaluation that would have replaced the allocation is cancelled. Other evaluations and the time limit of the node stay as
-    // they are.
-    private void Reconnect(Allocation alloc)
+    /// <summary>
+    /// Nomad: the follow-up evaluation of an allocation that is back is cancelled, even if it is complete. It stays if the allocation
+    /// should stop, or while another allocation has it too.
+    /// </summary>
+    private void CancelFollowUp(Allocation unknown)
     {
-        var key = new JobKey(alloc.Namespace, alloc.JobID);
-        List<Allocation> waiting = [.. write.AllocsOfJob(key).Where(other => other.FollowupEvalID.Length > 0 && other.ID != alloc.ID)];
-        foreach (var eval in write.EvalsOfJob(key))
-        {
-            if (eval is { Status: EvalStatus.Pending, TriggeredBy: EvalTrigger.AllocReschedule }
-                && !waiting.Exists(other => other.FollowupEvalID == eval.ID)
-                && !_evals.Exists(one => one.ID == eval.ID))
-            {
-                Cancel(eval);
-            }
-        }
+        bool SharesFollowUp(Allocation other) => other.FollowupEvalID == unknown.FollowupEvalID && other.ID != unknown.ID;
 
-        Evaluate(alloc, EvalTrigger.Reconnect);
+        if (!unknown.IsServerTerminal
+            && !write.Version.Has(VersionRules.ReconnectCancelsNoEvaluation)
+            && UuidKey.OfOrNull(unknown.FollowupEvalID) is { } key
+            && write.Evals.Find(key) is { } eval
+            && !write.AllocsOfJob(new JobKey(eval.Namespace, eval.JobID)).Any(SharesFollowUp))
+        {
+            Cancel(eval);
+        }
     }
 
     private void Cancel(Evaluation eval) => _evals.Add(eval with

@@ -93,6 +93,7 @@ internal static class VersionRules
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
     public const ApiVersion StoppedAllocationsKeepStates = V1_6 | V1_7 | V1_9;
     public const ApiVersion UnknownAllocationsRecordNoAttempt = V1_6 | V1_7 | V1_9;
+    public const ApiVersion ReconnectCancelsNoEvaluation = V1_6 | V1_7 | V1_9;
     public const ApiVersion JobVersionIsDeployedOnce = V1_6 | V1_7 | V1_9;
     public const ApiVersion NewPreferenceReplacesAllocations = V1_6 | V1_7 | V1_9;
     public const ApiVersion SystemJobsHaveNoDeployments = V1_6 | V1_7 | V1_9;

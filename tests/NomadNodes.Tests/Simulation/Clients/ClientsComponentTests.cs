@@ -76,7 +76,7 @@ public sealed class ClientsComponentTests
         Assert.Equal(("running", NodeStatus.Ready), (StateOf(cluster).Status, cluster.FindNode(1)!.Status));
         Assert.All(
             cluster.Evals.Where(eval => eval.TriggeredBy == EvalTrigger.MaxDisconnectTimeout),
-            eval => Assert.Equal(EvalStatus.Pending, eval.Status));
+            eval => Assert.Equal(EvalStatus.Canceled, eval.Status));
     }
 
     [Fact]
