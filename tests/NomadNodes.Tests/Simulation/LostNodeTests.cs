@@ -51,6 +51,24 @@ public sealed class LostNodeTests
     }
 
     [Fact]
+    public async Task Replacement_Stays_IfTheOriginalHasFailedWhileItsNodeWasAway()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterAsync(
+            Group("service", ",\"Disconnect\":{\"LostAfter\":3600000000000,\"Reconcile\":\"keep_original\"}"),
+            task: "\"Config\":{\"run_for\":\"10m\",\"exit_code\":1}");
+        await cluster.AdvanceAsync(300);
+        await cluster.RegisterNodeAsync(2);
+        await cluster.SilenceAsync(1, silent: true);
+        await cluster.AdvanceAsync(360);
+
+        await cluster.SilenceAsync(1, silent: false);
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal("run failed, run running", StatesOf(cluster));
+    }
+
+    [Fact]
     public async Task SystemAllocation_IsStartedAnew_WhenItsDisconnectedNodeIsBack()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);

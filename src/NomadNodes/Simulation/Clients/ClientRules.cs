@@ -1,5 +1,6 @@
 using NomadNodes.Allocations;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
@@ -43,7 +44,7 @@ internal sealed class ClientRules
         }
 
         var rules = new ClientRules(alloc, context, settings);
-        return alloc.IsServerTerminal ? rules.Stop() : alloc.ClientStatus switch
+        return alloc.IsServerTerminal ? rules.EndBeforeStop() ?? rules.Stop() : alloc.ClientStatus switch
         {
             AllocClientStatus.Pending => rules.Start(),
             AllocClientStatus.Unknown => rules.Reconnect(),
@@ -113,10 +114,25 @@ internal sealed class ClientRules
         return Planned(delay, isHealthy ? true : null);
     }
 
+    /// <summary>Nomad: the first report of a client that is back shows the tasks that have ended in the meantime.</summary>
     private PlannedReport Reconnect()
     {
+        _tasks.CatchUp();
         _tasks.Reconnect();
-        return new PlannedReport(TimeSpan.Zero, Report(AllocClientStatus.Running));
+        return Planned(TimeSpan.Zero);
+    }
+
+    /// <summary>Gets the report of work that has ended while its client was away and could not know of the stop, or null.</summary>
+    private PlannedReport? EndBeforeStop()
+    {
+        if (!_alloc.StaysUnknown)
+        {
+            return null;
+        }
+
+        var unaware = new ClientRules(_alloc with { DesiredStatus = AllocDesiredStatus.Run }, _context, _settings);
+        unaware._tasks.CatchUp();
+        return IsFinal(unaware._tasks.Status) ? unaware.Planned(TimeSpan.Zero) : null;
     }
 
     private PlannedReport? Run()

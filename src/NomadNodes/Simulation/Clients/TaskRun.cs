@@ -84,6 +84,9 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
     /// <summary>Makes the next change, and those that follow it without a delay.</summary>
     public void Continue() => Apply(NextChange(), static _ => true);
 
+    /// <summary>Makes all changes that are due.</summary>
+    public void CatchUp() => Apply(TimeSpan.Zero, static _ => true);
+
     /// <summary>Adds an event to each task that has not ended.</summary>
     public void AddEvents(Func<TaskState, TaskEvent> eventOf)
     {
