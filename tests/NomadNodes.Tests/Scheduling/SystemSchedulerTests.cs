@@ -28,6 +28,23 @@ public sealed class SystemSchedulerTests
     }
 
     [Fact]
+    public void Process_PlacesTheCanariesThatTheDeploymentNeeds_AfterAChangeOfTheVersion()
+    {
+        _world.Put(Make.Node(1));
+        _world.Put(Make.Node(2));
+        var job = _world.Put(Make.Job("agent", JobType.System, update: new UpdateStrategy { MaxParallel = 1, Canary = 100 }));
+        _world.Run(job);
+        _world.RunClients();
+        job = _world.Put(job.WithTask(task => task with { Env = new Dictionary<string, string> { ["A"] = "1" } }));
+        _world.Run(job);
+        _world.RunClients();
+
+        _world.Inputs = _world.Inputs with { Version = ApiVersion.V1_11 };
+
+        Assert.Equal(1UL, Updates(_world.Run(job)).Canary);
+    }
+
+    [Fact]
     public void Process_ReplacesAPercentageOfNodes_ByCanaries()
     {
         for (var i = 1; i <= 5; i++)

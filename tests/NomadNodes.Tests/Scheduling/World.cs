@@ -27,7 +27,7 @@ internal sealed class World : ISchedulerState
 
     public NodePool? Pool { get; set; }
 
-    public SchedulerInputs Inputs { get; }
+    public SchedulerInputs Inputs { get; set; }
 
     public IEnumerable<Node> Nodes => _nodes.Values;
 

@@ -62,6 +62,26 @@ public sealed class SystemJobTests
         Assert.Equal(("successful", 2, 2), Progress(cluster));
     }
 
+    [Theory]
+    [InlineData("1.11", false, 1, "Deployment is running but requires manual promotion")]
+    [InlineData("1.11", true, 3, "Deployment completed successfully")]
+    [InlineData("2.0", false, 3, "Deployment is running")]
+    public async Task Canaries_DependOnTheVersion(string version, bool promotesItself, int updated, string description)
+    {
+        var update = $$""" "Update": {"Canary": 100, "MaxParallel": 1, "AutoPromote": {{(promotesItself ? "true" : "false")}} } """;
+        await using var cluster = await LiveCluster.StartAsync(nodes: 3, JobTimes, version);
+        await cluster.RegisterAsync(update, SystemType);
+        await cluster.AdvanceAsync(60);
+
+        await cluster.RegisterAsync(update, SystemType + """, "Meta": {"version": "2"} """);
+        await cluster.AdvanceAsync(1);
+        Assert.Equal("Deployment is running", cluster.Deployments[0].StatusDescription);
+        await cluster.AdvanceAsync(300);
+
+        Assert.Equal(updated, cluster.Live.Count(alloc => alloc.Job!.Version == 1));
+        Assert.Equal(description, cluster.Deployments[0].StatusDescription);
+    }
+
     private static (string DeploymentId, string Status, bool? Healthy) StateOn(LiveCluster cluster, int node)
     {
         var alloc = cluster.Live.Single(alloc => alloc.NodeID == Make.Node(node).ID);

@@ -97,6 +97,8 @@ internal static class VersionRules
     public const ApiVersion JobVersionIsDeployedOnce = V1_6 | V1_7 | V1_9;
     public const ApiVersion NewPreferenceReplacesAllocations = V1_6 | V1_7 | V1_9;
     public const ApiVersion SystemJobsHaveNoDeployments = V1_6 | V1_7 | V1_9;
+    public const ApiVersion MaxParallelLimitsSystemCanaries = V1_11;
+    public const ApiVersion SystemDeploymentsMentionPromotion = V1_11;
     public const ApiVersion GroupsHaveClientDisconnectMembers = V1_6 | V1_7 | V1_9;
     public const ApiVersion GroupsHavePreventRescheduleOnLost = V1_7 | V1_9;
     public const ApiVersion GroupsHaveNoDisconnectBlock = V1_6 | V1_7;

@@ -104,7 +104,7 @@ internal sealed class DeploymentPlan
             JobSpecModifyIndex = job.JobModifyIndex,
             JobCreateIndex = job.CreateIndex,
             Status = DeploymentStatus.Running,
-            StatusDescription = Description(),
+            StatusDescription = (IsOfSystemJob ? null : PromotionDescription(_groups.Values)) ?? DeploymentStatus.RunningDescription,
             EvalPriority = _run.Eval.Priority,
         };
     }
@@ -155,12 +155,13 @@ internal sealed class DeploymentPlan
             return;
         }
 
-        if (_groups.Count == 0 || (_run.Deployment ?? _ofVersion) is not { } deployment)
+        var description = ChangedDescription();
+        if ((_groups.Count == 0 && description is null) || (_run.Deployment ?? _ofVersion) is not { } deployment)
         {
             return;
         }
 
-        var changed = WithChangedGroups(deployment);
+        var changed = WithChangedGroups(deployment) with { StatusDescription = description ?? deployment.StatusDescription };
         if (_isNew)
         {
             _run.Deployment = _groups.Values.All(static state => state.DesiredTotal == 0) ? Succeeded(changed) : changed;
@@ -203,12 +204,23 @@ internal sealed class DeploymentPlan
         StatusDescription = _run.IsStopped ? DeploymentStatus.StoppedJobDescription : DeploymentStatus.NewerJobDescription,
     });
 
-    private string Description()
+    /// <summary>Nomad: the deployment of a system job mentions the promotion only after a further evaluation.</summary>
+    private string? ChangedDescription() =>
+        IsOfSystemJob
+        && _run.Inputs.Version.Has(VersionRules.SystemDeploymentsMentionPromotion)
+        && _existing is { Status: DeploymentStatus.Running, TaskGroups: { } states }
+        && PromotionDescription(states.Values) is { } description
+        && description != _existing.StatusDescription
+            ? description
+            : null;
+
+    /// <summary>Returns null if no canaries wait for their promotion.</summary>
+    private static string? PromotionDescription(IEnumerable<DeploymentState> states)
     {
-        var withCanaries = _groups.Values.Where(state => state.DesiredCanaries > 0).ToList();
-        if (withCanaries.Count == 0 || IsOfSystemJob)
+        var withCanaries = states.Where(state => state is { DesiredCanaries: > 0, Promoted: false }).ToList();
+        if (withCanaries.Count == 0)
         {
-            return DeploymentStatus.RunningDescription;
+            return null;
         }
 
         return withCanaries.TrueForAll(state => state.AutoPromote)

@@ -114,6 +114,12 @@ internal sealed class SystemGroup(
         }
 
         var desired = (Total * Math.Min(group.Update!.Canary, 100) + 99) / 100;
+        if (run.Inputs.Version.Has(VersionRules.MaxParallelLimitsSystemCanaries))
+        {
+            // A deployment that began under other rules can need more canaries for its promotion.
+            desired = Math.Min(desired, Math.Max(group.Update.MaxParallel, deployments.StateOf(group.Name)?.DesiredCanaries ?? 0));
+        }
+
         var placed = run.Allocs.Count(alloc =>
             alloc.TaskGroup == group.Name
             && !alloc.IsTerminal
