@@ -2,7 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
 
-/// <summary>Runs fixtures/python/tests. build/plugin-check.sh also runs those that need pytest-xdist or time-machine.</summary>
+/// <summary>Runs fixtures/python/tests. build/plugin-check.sh also runs those that need other packages.</summary>
 [Trait("Suite", "Full")]
 public sealed class PythonPluginTests
 {
