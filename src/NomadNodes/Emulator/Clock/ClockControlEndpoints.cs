@@ -31,6 +31,7 @@ internal static class ClockControlEndpoints
         if (changed.Succeeded(out _, out _) && request.ParsedWaits is { } wanted)
         {
             waits.Waits = wanted;
+            waits.RealTimeAfter = DurationText.Parse(request.RealTimeAfter);
         }
 
         return ToResult(changed, store, driver.Clock);

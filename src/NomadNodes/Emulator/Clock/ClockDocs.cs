@@ -31,6 +31,8 @@ internal static class ClockDocs
         Details = """
             * `Waits` says which time ends a blocking query: `real`, or `virtual` for the cluster's clock. With `virtual`, the delays of
               fault rules and the empty lines of new event streams follow that clock, too.
+            * With `virtual`, add `RealTimeAfter`, such as `10s`, if a test can wait for a blocked service without moving the clock. A
+              blocking query then also ends when the clock has stood still for its `wait` in real time, and for at least that long.
             * If the clock follows the `TimeProvider` of a .NET test, changes return 409.
             """,
     };

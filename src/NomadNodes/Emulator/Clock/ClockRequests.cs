@@ -18,6 +18,10 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
     /// <summary>The time that ends blocking queries: real, or virtual for the cluster's clock.</summary>
     public string? Waits { get; set; }
 
+    /// <summary>With virtual Waits: the shortest real time after which a blocking query ends if the clock stands still.</summary>
+    [Duration]
+    public string? RealTimeAfter { get; set; }
+
     public ClockWaits? ParsedWaits => Waits is null ? null : (ClockWaits?)ChoiceNames.Parse(typeof(ClockWaits), Waits);
 
     public ClockMode? ParsedMode => Mode is null ? null : (ClockMode?)ChoiceNames.Parse(typeof(ClockMode), Mode);
@@ -32,6 +36,10 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
         {
             RuleFor(request => request.Mode).MustBeChoice(typeof(ClockMode), nameof(Mode));
             RuleFor(request => request.Waits).MustBeChoice(typeof(ClockWaits), nameof(Waits));
+            RuleFor(request => request.RealTimeAfter).Must(after => after is null || DurationText.Parse(after) is not null)
+                .WithMessage("RealTimeAfter: '{PropertyValue}' is not a valid duration. Use 0s or more, such as 10s.")
+                .Must((request, after) => after is null || request.ParsedWaits is ClockWaits.Virtual)
+                .WithMessage("RealTimeAfter: needs Waits with the value virtual.");
             RuleFor(request => request.Scale).Must(scale => scale is null || SettingsCheck.IsScale(scale.Value))
                 .WithMessage($"Scale: {{PropertyValue}} is not {SettingsCheck.ScaleRange}.");
             RuleFor(request => request.Now).Must(now => now is null || Timestamp.TryParse(now, out _))

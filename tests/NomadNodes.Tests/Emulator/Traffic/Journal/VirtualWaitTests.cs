@@ -1,3 +1,5 @@
+using System.Net;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -20,6 +22,41 @@ public sealed class VirtualWaitTests
         (await client.DeleteAsync("/_emulator/faults")).EnsureSuccessStatusCode();
 
         Assert.Equal("[]", await blocked.WaitAsync(Timeouts.Long));
+    }
+
+    [Theory]
+    [InlineData("2s", 10)]
+    [InlineData("32s", 35)]
+    public async Task RealTimeAfter_EndsAWait_OnlyWhileTheClockStandsStill(string wait, int seconds)
+    {
+        var real = new FakeTimeProvider();
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } }, real);
+        await server.SendOkAsync("PUT", "/_emulator/clock", """{"Waits": "virtual", "RealTimeAfter": "10s"}""");
+        var blocked = server.SendAsync("GET", $"/v1/nodes?index=999&wait={wait}");
+
+        for (var round = 0; round < 3; round++)
+        {
+            await server.SendOkAsync("GET", "/_emulator/requests/watchers");
+            await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1ms"}""");
+            real.Advance(TimeSpan.FromSeconds(seconds - 4));
+        }
+
+        await server.SendOkAsync("GET", "/_emulator/requests/watchers");
+        real.Advance(TimeSpan.FromSeconds(5));
+        Assert.Equal((HttpStatusCode.OK, "[]"), await blocked.WaitAsync(Timeouts.Long));
+    }
+
+    [Theory]
+    [InlineData("""{"Waits": "virtual", "RealTimeAfter": "soon"}""", "RealTimeAfter: 'soon' is not a valid duration.")]
+    [InlineData("""{"RealTimeAfter": "10s"}""", "RealTimeAfter: needs Waits")]
+    public async Task RealTimeAfter_IsValidated(string body, string error)
+    {
+        await using var server = await TestServer.StartAsync();
+
+        var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/clock", body);
+
+        Assert.StartsWith(error, Assert.Single(errors), StringComparison.Ordinal);
     }
 
     private static async Task PostAsync(HttpClient client, string path, string json)
