@@ -56,8 +56,7 @@ internal static class ConfigFiles
             throw Rejection(path, file, $"failed to decode HCL file {file}: {error}");
         }
 
-        var tree = ConfigDecoder.Decode(root, file, out error);
-        return error is null ? tree : throw Rejection(path, file, error);
+        return ConfigReader.TryRead(root, file, out var tree, out error) ? tree : throw Rejection(path, file, error);
     }
 
     private static AgentConfigException Rejection(string path, string file, string error) =>

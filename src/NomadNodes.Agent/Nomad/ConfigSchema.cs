@@ -405,9 +405,6 @@ internal enum ConfigKind
 
     /// <summary>Blocks with different labels.</summary>
     Labelled,
-
-    /// <summary>Nomad: the value is not checked when the file is loaded.</summary>
-    Any,
 }
 
 /// <summary>The schema of a configuration block.</summary>
@@ -422,4 +419,7 @@ internal sealed class ConfigBlock
 
     /// <summary>Gets the keys that are accepted, but have no effect here.</summary>
     public IReadOnlyList<string> IgnoredKeys { get; init; } = [];
+
+    /// <summary>Finds a key by its name in any letter case.</summary>
+    public ConfigKey? FindOrNull(string name) => Keys.FirstOrDefault(key => key.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 }

@@ -1,66 +1,76 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using NomadNodes.Filtering;
+using System.Text.RegularExpressions;
+using NomadNodes.Filtering.Compilation;
 
 namespace NomadNodes.Model;
 
-/// <summary>Reads and formats a number of bytes as Nomad does: <c>1M</c>, <c>1.5 KiB</c>, <c>2.0 MB</c>.</summary>
-internal static class GoByteSize
+/// <summary>Reads and writes a number of bytes with a unit, such as <c>1.5 MiB</c>, as Nomad does.</summary>
+internal static partial class GoByteSize
 {
-    private const string Prefixes = "kmgtpe";
+    /// <summary>The prefixes of the units, from the first power of 1000 or 1024 to the sixth.</summary>
+    private const string Prefixes = "kMGTPE";
 
-    private static readonly string[] Units = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
-
-    /// <summary>Parses a size. Nomad: commas in the number and the letter case of the unit are ignored.</summary>
-    /// <param name="error">Nomad's text if the size is not valid.</param>
-    public static bool TryParse(string text, out ulong bytes, [NotNullWhen(false)] out string? error)
-    {
-        var end = text.TakeWhile(character => char.IsAsciiDigit(character) || character is '.' or ',').Count();
-        var digits = text[..end].Replace(",", "", StringComparison.Ordinal);
-        var unit = text[end..].Trim().ToLowerInvariant();
-        (bytes, error) = (0, null);
-        if (!double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number))
-        {
-            error = $"strconv.ParseFloat: parsing {GoText.Quote(digits)}: invalid syntax";
-        }
-        else if (FactorOf(unit) is not { } factor)
-        {
-            error = $"unhandled size name: {unit}";
-        }
-        else if (number * factor >= ulong.MaxValue)
-        {
-            error = $"too large: {text}";
-        }
-        else
-        {
-            bytes = (ulong)(number * factor);
-        }
-
-        return error is null;
-    }
-
-    /// <summary>Formats a size. Nomad: it is rounded to one decimal, and from 10 on, that result is rounded to a whole number.</summary>
+    /// <summary>Formats a size in the largest decimal unit that it reaches.</summary>
     public static string Format(ulong bytes)
     {
-        var power = (bytes.ToString(CultureInfo.InvariantCulture).Length - 1) / 3;
-        var number = Math.Floor((bytes / Math.Pow(1000, power) * 10) + 0.5) / 10;
-        return power > 0 && number < 10
-            ? string.Create(CultureInfo.InvariantCulture, $"{number:0.0} {Units[power]}")
-            : string.Create(CultureInfo.InvariantCulture, $"{Math.Round(number, MidpointRounding.ToEven)} {Units[power]}");
-    }
-
-    private static double? FactorOf(string unit)
-    {
-        if (unit is "" or "b")
+        var digits = bytes.ToString(CultureInfo.InvariantCulture);
+        var power = (digits.Length - 1) / 3;
+        if (power == 0)
         {
-            return 1;
+            return $"{digits} B";
         }
 
-        return (Prefixes.IndexOf(unit[0], StringComparison.Ordinal) + 1, unit[1..]) switch
-        {
-            ( > 0 and var power, "" or "b") => Math.Pow(1000, power),
-            ( > 0 and var power, "i" or "ib") => Math.Pow(1024, power),
-            _ => null,
-        };
+        // Nomad: a size from 10 on is rounded twice, so 99,450 bytes are 100 kB, and 98,500 bytes are 98 kB.
+        var exact = decimal.Parse(digits.Insert(digits.Length - (3 * power), "."), CultureInfo.InvariantCulture);
+        var rounded = Math.Round(exact, 1, MidpointRounding.AwayFromZero);
+        var shown = rounded < 10 ? rounded : Math.Round(rounded, MidpointRounding.ToEven);
+        return string.Create(CultureInfo.InvariantCulture, $"{shown} {Prefixes[power - 1]}B");
     }
+
+    /// <summary>Parses a size. Commas in the number and the letter case of the unit are ignored, and so is a fraction of a byte.</summary>
+    /// <param name="bytes">The size, or 0 after an error.</param>
+    public static bool TryParse(string text, out ulong bytes, [NotNullWhen(false)] out string? error)
+    {
+        bytes = 0;
+        var unitText = text.AsSpan().TrimStart("0123456789.,");
+        var numberText = text[..^unitText.Length].Replace(",", "", StringComparison.Ordinal);
+        if (!double.TryParse(numberText, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number))
+        {
+            error = GoNumber.Describe("ParseFloat", numberText, NumberError.Syntax);
+            return false;
+        }
+
+        var unit = unitText.Trim().ToString().ToLowerInvariant();
+        if (BytesPer(unit) is not { } factor)
+        {
+            error = $"unhandled size name: {unit}";
+            return false;
+        }
+
+        // Nomad: the product has the error of a floating-point number, so 2.01k is 2009 bytes.
+        var size = number * factor;
+        if (size >= ulong.MaxValue)
+        {
+            error = $"too large: {text}";
+            return false;
+        }
+
+        (bytes, error) = ((ulong)size, null);
+        return true;
+    }
+
+    private static double? BytesPer(string unit)
+    {
+        if (Unit().Match(unit) is not { Success: true, Groups: var parts })
+        {
+            return null;
+        }
+
+        var power = parts["prefix"].Success ? Prefixes.IndexOf(unit[0], StringComparison.OrdinalIgnoreCase) + 1 : 0;
+        return Math.Pow(parts["binary"].Success ? 1024 : 1000, power);
+    }
+
+    [GeneratedRegex(@"\A((?<prefix>[kmgtpe])(?<binary>i)?)?b?\z")]
+    private static partial Regex Unit();
 }

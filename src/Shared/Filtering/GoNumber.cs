@@ -51,6 +51,11 @@ internal static class GoNumber
         }
     }
 
+    /// <summary>Gets Go's text for an error, such as <c>strconv.Atoi: parsing "ten": invalid syntax</c>.</summary>
+    /// <param name="function">The name of the function in Go's package strconv.</param>
+    public static string Describe(string function, string text, NumberError error) =>
+        $"strconv.{function}: parsing {GoText.Quote(text)}: {(error is NumberError.Range ? "value out of range" : "invalid syntax")}";
+
     /// <summary>Gets whether each underscore of a number is before a digit, and after a digit or a prefix such as <c>0x</c>.</summary>
     public static bool UnderscoresAreFine(string text)
     {

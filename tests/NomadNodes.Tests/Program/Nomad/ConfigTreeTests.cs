@@ -70,8 +70,7 @@ public sealed class ConfigTreeTests
     private static ConfigTree Tree(string text)
     {
         Assert.True(HclParser.TryParse(text, out var root, out var error), error);
-        var tree = ConfigDecoder.Decode(root, "agent.hcl", out error);
-        Assert.Null(error);
+        Assert.True(ConfigReader.TryRead(root, "agent.hcl", out var tree, out error), error);
         return tree;
     }
 }
