@@ -21,35 +21,15 @@ internal static class GoNumber
         _ => new(false, NumberError.Syntax),
     };
 
-    public static GoNumber<long> ParseInt(string text)
-    {
-        var (magnitude, error) = ParseUint(WithoutSign(text));
-        var value = text.StartsWith('-') ? -(Int128)magnitude : magnitude;
-        return value < long.MinValue || value > long.MaxValue ? new(0, NumberError.Range) : new((long)value, error);
-    }
+    public static GoNumber<long> ParseInt(string text) => WithSignOf(text, ParseUint(WithoutSign(text)));
 
-    public static GoNumber<ulong> ParseUint(string text)
-    {
-        var notation = Notation.Of(text);
-        var body = text.AsSpan(notation.PrefixLength);
-        var rest = body.TrimStart(notation.Characters);
-        var digits = body[..^rest.Length].ToString().Replace("_", "", StringComparison.Ordinal);
-        if (digits.Length == 0)
-        {
-            return new(0, NumberError.Syntax);
-        }
+    public static GoNumber<ulong> ParseUint(string text) => ParseDigits(text, Notation.Of(text));
 
-        try
-        {
-            // Nomad: digits that are too many for 64 bits are reported, even if the text has another mistake.
-            var value = Convert.ToUInt64(digits, notation.Radix);
-            return rest.IsEmpty && UnderscoresAreFine(text) ? new(value, NumberError.None) : new(0, NumberError.Syntax);
-        }
-        catch (OverflowException)
-        {
-            return new(0, NumberError.Range);
-        }
-    }
+    /// <summary>Parses decimal digits with an optional sign. Prefixes and underscores are not valid, and <c>017</c> is 17.</summary>
+    public static GoNumber<long> ParseDecimalInt(string text) => WithSignOf(text, ParseDecimalUint(WithoutSign(text)));
+
+    /// <summary>Parses decimal digits. Prefixes and underscores are not valid, and <c>017</c> is 17.</summary>
+    public static GoNumber<ulong> ParseDecimalUint(string text) => ParseDigits(text, Notation.PlainDecimal);
 
     /// <summary>Gets Go's text for an error, such as <c>strconv.Atoi: parsing "ten": invalid syntax</c>.</summary>
     /// <param name="function">The name of the function in Go's package strconv.</param>
@@ -68,10 +48,41 @@ internal static class GoNumber
         return groups.Zip(groups.Skip(1)).All(pair => pair is ([.., var before], [var after, ..]) && isDigit(before) && isDigit(after));
     }
 
+    private static GoNumber<ulong> ParseDigits(string text, Notation notation)
+    {
+        var body = text.AsSpan(notation.PrefixLength);
+        var rest = body.TrimStart(notation.Characters);
+        var digits = body[..^rest.Length].ToString().Replace("_", "", StringComparison.Ordinal);
+        if (digits.Length == 0)
+        {
+            return new(0, NumberError.Syntax);
+        }
+
+        try
+        {
+            // Nomad: digits that are too many for 64 bits are reported, even if the text has another mistake.
+            var value = Convert.ToUInt64(digits, notation.Radix);
+            var isValid = rest.IsEmpty && (!text.Contains('_') || UnderscoresAreFine(text));
+            return isValid ? new(value, NumberError.None) : new(0, NumberError.Syntax);
+        }
+        catch (OverflowException)
+        {
+            return new(0, NumberError.Range);
+        }
+    }
+
+    private static GoNumber<long> WithSignOf(string text, GoNumber<ulong> magnitude)
+    {
+        var value = text.StartsWith('-') ? -(Int128)magnitude.Value : magnitude.Value;
+        return value < long.MinValue || value > long.MaxValue ? new(0, NumberError.Range) : new((long)value, magnitude.Error);
+    }
+
     private static string WithoutSign(string text) => text is ['+' or '-', ..] ? text[1..] : text;
 
     private readonly record struct Notation(int Radix, int PrefixLength, string Characters)
     {
+        public static Notation PlainDecimal => new(10, 0, "0123456789");
+
         public static Notation Of(string number) => number switch
         {
             ['0', 'x' or 'X', ..] => new(16, 2, "_0123456789abcdefABCDEF"),

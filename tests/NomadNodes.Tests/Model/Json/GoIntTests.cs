@@ -39,6 +39,7 @@ public sealed class GoIntTests
     [Theory]
     [InlineData("18446744073709551615", ulong.MaxValue)]
     [InlineData("01", 1UL)]
+    [InlineData("019", 19UL)]
     public void TryParseUint_TakesDigits(string text, ulong expected)
     {
         Assert.True(GoInt.TryParseUint(text, out var value, out _));
@@ -49,6 +50,8 @@ public sealed class GoIntTests
     [InlineData("x", "invalid syntax")]
     [InlineData("", "invalid syntax")]
     [InlineData("+1", "invalid syntax")]
+    [InlineData("1_0", "invalid syntax")]
+    [InlineData("0x1", "invalid syntax")]
     [InlineData("-1", "invalid syntax")]
     [InlineData("18446744073709551616", "value out of range")]
     [InlineData("99999999999999999999", "value out of range")]

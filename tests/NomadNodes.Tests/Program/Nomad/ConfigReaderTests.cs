@@ -8,6 +8,7 @@ public sealed class ConfigReaderTests
     private const int Many = 50_000;
 
     [Theory]
+    [InlineData("server { job_max_priority = \"1_000\" }", "server.job_max_priority", "1000")]
     [InlineData("ports { http = 0x10 }", "ports.http", "16")]
     [InlineData("ports { http = \"010\" }", "ports.http", "8")]
     [InlineData("region = 0x10", "region", "0x10")]

@@ -2,123 +2,48 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using NomadNodes.Filtering;
 using NomadNodes.Filtering.Compilation;
 
 namespace NomadNodes.Model;
 
 /// <summary>
-/// Parses integers like Go, with the error texts of its parsers. Only ASCII digits are valid, without spaces, underscores, prefixes and
-/// fractions. As in Go, a text that exceeds the range before its first invalid character is "out of range".
+/// Parses integers with <see cref="GoNumber"/>, and gives the error texts of Go's parsers. A text can contain placeholders for raw bytes
+/// (<see cref="RawText"/>). After an error, the value is 0.
 /// </summary>
 internal static class GoInt
 {
-    private const string Syntax = "invalid syntax";
-    private const string Range = "value out of range";
-
-    /// <summary>Parses digits with an optional sign as a 64-bit number.</summary>
-    /// <param name="text">The text, which can contain placeholders for raw bytes (<see cref="RawText"/>).</param>
-    /// <param name="value">The number, or 0 after an error.</param>
+    /// <summary>Parses decimal digits with an optional sign as a 64-bit number.</summary>
     /// <param name="error">The error text, such as <c>strconv.Atoi: parsing "ten": invalid syntax</c>.</param>
-    internal static bool TryAtoi(string text, out long value, [NotNullWhen(false)] out string? error)
-    {
-        var problem = Signed(text, out value);
-        error = problem is null ? null : $"strconv.Atoi: parsing {GoText.Quote(text)}: {problem}";
-        return problem is null;
-    }
+    internal static bool TryAtoi(string text, out long value, [NotNullWhen(false)] out string? error) =>
+        Succeeded(GoNumber.ParseDecimalInt(text), "Atoi", text, out value, out error);
 
     /// <summary>
-    /// Parses digits with an optional sign and an optional prefix for the base (<c>0x</c>, <c>0b</c>, <c>0o</c> or <c>0</c>) as a 64-bit
-    /// number.
+    /// Parses a 64-bit number that can have a sign, underscores, and a prefix for the base (<c>0x</c>, <c>0b</c>, <c>0o</c> or <c>0</c>).
     /// </summary>
-    /// <param name="text">The text, which can contain placeholders for raw bytes (<see cref="RawText"/>).</param>
-    /// <param name="value">The number, or 0 after an error.</param>
     /// <param name="error">The error text, such as <c>strconv.ParseInt: parsing "web": invalid syntax</c>.</param>
-    internal static bool TryParseInt(string text, out long value, [NotNullWhen(false)] out string? error)
-    {
-        var negative = text.StartsWith('-');
-        var digits = negative || text.StartsWith('+') ? text.AsSpan(1) : text;
-        var (radix, prefix) = digits switch
-        {
-            ['0', 'x' or 'X', ..] => (16u, 2),
-            ['0', 'b' or 'B', ..] => (2u, 2),
-            ['0', 'o' or 'O', ..] => (8u, 2),
-            ['0', _, ..] => (8u, 1),
-            _ => (10u, 0),
-        };
-        var problem = Unsigned(digits[prefix..], radix, out var size);
-        if (problem is null && size > (negative ? 1UL << 63 : long.MaxValue))
-        {
-            problem = Range;
-        }
+    internal static bool TryParseInt(string text, out long value, [NotNullWhen(false)] out string? error) =>
+        Succeeded(GoNumber.ParseInt(text), "ParseInt", text, out value, out error);
 
-        value = problem is null ? unchecked(negative ? -(long)size : (long)size) : 0;
-        error = problem is null ? null : $"strconv.ParseInt: parsing {GoText.Quote(text)}: {problem}";
-        return problem is null;
-    }
-
-    /// <summary>Parses digits with an optional sign as a 32-bit number.</summary>
-    internal static bool TryParseInt32(ReadOnlySpan<char> text, out int value)
+    /// <summary>Parses decimal digits with an optional sign as a 32-bit number.</summary>
+    internal static bool TryParseInt32(string text, out int value)
     {
-        var fits = Signed(text, out var wide) is null && wide is >= int.MinValue and <= int.MaxValue;
+        var (wide, error) = GoNumber.ParseDecimalInt(text);
+        var fits = error is NumberError.None && wide is >= int.MinValue and <= int.MaxValue;
         value = fits ? (int)wide : 0;
         return fits;
     }
 
-    /// <summary>Parses digits without a sign as a 64-bit number.</summary>
-    /// <param name="text">The text, which can contain placeholders for raw bytes (<see cref="RawText"/>).</param>
-    /// <param name="value">The number, or 0 after an error.</param>
+    /// <summary>Parses decimal digits without a sign as a 64-bit number.</summary>
     /// <param name="error">The error text, such as <c>strconv.ParseUint: parsing "x": invalid syntax</c>.</param>
-    internal static bool TryParseUint(string text, out ulong value, [NotNullWhen(false)] out string? error)
+    internal static bool TryParseUint(string text, out ulong value, [NotNullWhen(false)] out string? error) =>
+        Succeeded(GoNumber.ParseDecimalUint(text), "ParseUint", text, out value, out error);
+
+    private static bool Succeeded<T>(GoNumber<T> number, string function, string text, out T value, [NotNullWhen(false)] out string? error)
+        where T : struct
     {
-        var problem = Unsigned(text, out value);
-        error = problem is null ? null : $"strconv.ParseUint: parsing {GoText.Quote(text)}: {problem}";
-        return problem is null;
-    }
-
-    private static string? Signed(ReadOnlySpan<char> text, out long value)
-    {
-        value = 0;
-        var negative = text.StartsWith('-');
-        var problem = Unsigned(negative || text.StartsWith('+') ? text[1..] : text, out var size);
-        if (problem is not null)
-        {
-            return problem;
-        }
-
-        if (size > (negative ? 1UL << 63 : long.MaxValue))
-        {
-            return Range;
-        }
-
-        value = unchecked(negative ? -(long)size : (long)size);
-        return null;
-    }
-
-    private static string? Unsigned(ReadOnlySpan<char> text, out ulong value) => Unsigned(text, 10, out value);
-
-    private static string? Unsigned(ReadOnlySpan<char> text, uint radix, out ulong value)
-    {
-        value = 0;
-        var sum = 0UL;
-        foreach (var digit in text)
-        {
-            var worth = char.IsAsciiDigit(digit) ? digit - '0' : char.IsAsciiLetter(digit) ? (digit | 0x20) - 'a' + 10 : int.MaxValue;
-            if (worth >= radix)
-            {
-                return Syntax;
-            }
-
-            var next = unchecked((sum * radix) + (ulong)worth);
-            if (sum > ulong.MaxValue / radix || next < sum)
-            {
-                return Range;
-            }
-
-            sum = next;
-        }
-        value = sum;
-        return text.IsEmpty ? Syntax : null;
+        value = number.Value;
+        error = number.Error is NumberError.None ? null : GoNumber.Describe(function, text, number.Error);
+        return error is null;
     }
 }
 
@@ -250,7 +175,7 @@ internal static class GoBool
             error = null;
             return true;
         }
-        error = $"strconv.ParseBool: parsing {GoText.Quote(text)}: invalid syntax";
+        error = GoNumber.Describe("ParseBool", text, failure);
         return false;
     }
 
