@@ -1,3 +1,4 @@
+using NomadNodes.Filtering;
 using NomadNodes.Hcl;
 using NomadNodes.Model;
 
@@ -66,7 +67,7 @@ internal static class ConfigFiles
     {
         try
         {
-            return HclBytes.ToText(File.ReadAllBytes(file));
+            return GoText.Decode(File.ReadAllBytes(file));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Unicode;
 
 namespace NomadNodes.Filtering;
 
@@ -34,6 +35,11 @@ internal static class GoText
     /// <summary>Decodes UTF-8. Bytes that are not valid are stored as surrogates.</summary>
     public static string Decode(ReadOnlySpan<byte> bytes)
     {
+        if (Utf8.IsValid(bytes))
+        {
+            return Encoding.UTF8.GetString(bytes);
+        }
+
         var text = new StringBuilder(bytes.Length);
         while (!bytes.IsEmpty)
         {

@@ -1,3 +1,4 @@
+using NomadNodes.Filtering;
 using NomadNodes.Hcl;
 using NomadNodes.Tests.Support;
 
@@ -71,7 +72,7 @@ public sealed class HclParserTests
 
     [Fact]
     public void Bytes_ThatAreNotUtf8_AreRejected_WithTheirPlace() =>
-        Assert.Equal("error: At 1:8: illegal UTF-8 encoding", HclText.Of(HclBytes.ToText([.. "a = \"Ké"u8, 0xF6, .. "ln\""u8])));
+        Assert.Equal("error: At 1:8: illegal UTF-8 encoding", HclText.Of(GoText.Decode([.. "a = \"Ké"u8, 0xF6, .. "ln\""u8])));
 
     [Theory]
     [InlineData("{}", "")]

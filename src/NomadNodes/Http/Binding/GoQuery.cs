@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text;
-using System.Text.Unicode;
 using NomadNodes.Filtering;
 using NomadNodes.Model;
 
@@ -217,7 +216,7 @@ internal static class PercentText
         var size = Encoding.UTF8.GetMaxByteCount(text.Length);
         var rented = size > StackLimit ? ArrayPool<byte>.Shared.Rent(size) : null;
         var bytes = rented is null ? stackalloc byte[StackLimit] : rented.AsSpan();
-        var decoded = ToText(bytes[..DecodeBytes(text, plusIsSpace, bytes)]);
+        var decoded = GoText.Decode(bytes[..DecodeBytes(text, plusIsSpace, bytes)]);
         if (rented is not null)
         {
             ArrayPool<byte>.Shared.Return(rented);
@@ -249,36 +248,4 @@ internal static class PercentText
     }
 
     private static int Hex(byte digit) => digit <= '9' ? digit - '0' : (digit | 0x20) - 'a' + 10;
-
-    private static string ToText(ReadOnlySpan<byte> bytes)
-    {
-        if (Utf8.IsValid(bytes))
-        {
-            return Encoding.UTF8.GetString(bytes);
-        }
-
-        var text = new StringBuilder(bytes.Length);
-        while (!bytes.IsEmpty)
-        {
-            if (Rune.DecodeFromUtf8(bytes, out var rune, out var used) == OperationStatus.Done)
-            {
-                text.Append(rune.ToString());
-            }
-            else
-            {
-                AppendStandIns(text, bytes[..used]);
-            }
-
-            bytes = bytes[used..];
-        }
-        return text.ToString();
-    }
-
-    private static void AppendStandIns(StringBuilder text, ReadOnlySpan<byte> bytes)
-    {
-        foreach (var value in bytes)
-        {
-            text.Append((char)(0xDC00 + value));
-        }
-    }
 }
