@@ -166,3 +166,15 @@ func expectOutput(t *testing.T, output string, code, wantCode int, pattern strin
 		t.Errorf("The exit code is %d, want %d and the text %q:\n%s", code, wantCode, pattern, output)
 	}
 }
+
+// expectLog runs a test in a child process, and returns its output.
+func expectLog(t *testing.T, wantCode int, pattern string, test func(*testing.T)) string {
+	t.Parallel()
+	if isChild(t) {
+		test(t)
+		return ""
+	}
+	output, code := runAgain(t)
+	expectOutput(t, output, code, wantCode, pattern)
+	return output
+}
