@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/signal"
 	"strconv"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -186,6 +187,23 @@ func TestFakeCloudAndHold(t *testing.T) {
 	})
 }
 
+func TestParallelBubblesReachAFakeByItsName(t *testing.T) {
+	t.Parallel()
+	cloud := httptest.NewServer(fakeCloud)
+	t.Cleanup(cloud.Close)
+	address := strings.Replace(cloud.URL, "127.0.0.1", "localhost", 1)
+	for range 4 {
+		t.Run("", func(t *testing.T) {
+			bubble(t, func(t *testing.T, nomad *cluster) {
+				nomad.Timeout = busyTimeout
+				for range 200 {
+					must(t, (&service{Client: nomad.Client(), address: address}).read(t.Context(), "/"))
+				}
+			})
+		})
+	}
+}
+
 func TestServiceListensForSignals(t *testing.T) {
 	bubble(t, func(t *testing.T, nomad *cluster) {
 		ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
@@ -236,6 +254,24 @@ func TestSameReadBetweenOthersIsNoLoop(t *testing.T) {
 				must(t, client.read(t.Context(), "/v1/nodes?prefix="+strconv.Itoa(1000+number)))
 			}
 		}
+	})
+}
+
+// The clock never moves by a whole millisecond here.
+func TestPausesThatOverlapAreNoLoop(t *testing.T) {
+	bubble(t, func(t *testing.T, nomad *cluster) {
+		nomad.Timeout = busyTimeout
+		var pollers sync.WaitGroup
+		for _, path := range []string{"/v1/regions", "/v1/node/pool/missing"} {
+			pollers.Go(func() {
+				for range 1010 {
+					newService(nomad).read(t.Context(), path)
+					time.Sleep(time.Millisecond)
+				}
+			})
+			time.Sleep(time.Millisecond / 2)
+		}
+		pollers.Wait()
 	})
 }
 

@@ -21,7 +21,7 @@ const (
 )
 
 const (
-	ownTransport = `its own transport\. Give it nomad\.Client\(\)`
+	ownTransport = `its own transport\. Set client\.Transport = nomad\.Client\(\)\.Transport`
 	stuck        = `panic: TestLimits/\S+: The test has not ended.*a socket, a mutex or a channel.*use New and Run`
 )
 
@@ -62,6 +62,15 @@ var limits = map[string]limit{
 		nomad.Timeout = busyTimeout
 		go func() {
 			for client := newService(nomad); ; {
+				client.read(t.Context(), "/v1/nodes")
+			}
+		}()
+		time.Sleep(time.Minute)
+	}},
+	"loop-with-a-wrong-unit": {failsTheTest, `1000 times without a pause.*at least 1ms`, func(t *testing.T, nomad *cluster) {
+		nomad.Timeout = busyTimeout
+		go func() {
+			for client := newService(nomad); ; time.Sleep(30_000) {
 				client.read(t.Context(), "/v1/nodes")
 			}
 		}()
@@ -139,7 +148,7 @@ var limits = map[string]limit{
 		shortenTimeout(nomad)
 		time.Sleep(time.Minute)
 	}},
-	"cloud-with-keep-alive": {endsTheProcess, `is stuck.*call other servers with nomad\.Client\(\)`, func(t *testing.T, nomad *cluster) {
+	"cloud-with-keep-alive": {endsTheProcess, `is stuck.*through nomad\.Client\(\)\.Transport`, func(t *testing.T, nomad *cluster) {
 		must(t, (&service{Client: http.DefaultClient, address: cloud.URL}).read(t.Context(), "/"))
 		shortenTimeout(nomad)
 		time.Sleep(time.Minute)
@@ -167,8 +176,7 @@ var limits = map[string]limit{
 		must(t, newService(nomad).read(t.Context(), "/v1/nodes?per-page=1"))
 	}},
 	"hint": {failsTheTest, `abandoned-query`, func(t *testing.T, nomad *cluster) {
-		client := newService(nomad)
-		client.Timeout = 10 * time.Second
+		client := &service{Client: &http.Client{Timeout: 10 * time.Second, Transport: nomad.Client().Transport}, address: nomad.Address}
 		for range 3 {
 			client.read(t.Context(), "/v1/nodes?index=1000")
 		}
@@ -211,7 +219,7 @@ func TestTimersOfAnOldGoMod(t *testing.T) {
 }
 
 func TestDateBeforeTheBubble(t *testing.T) {
-	expectRefusal(t, `Set Clock:Start to 2000 or later`,
+	expectRefusal(t, `Set a date in 2000 or later.*"Mode": "manual", "Now": `,
 		"nomadnodes", "exec", "--Seed", "empty", "--Clock:Start", "1999-01-01T00:00:00Z", "--")
 }
 
