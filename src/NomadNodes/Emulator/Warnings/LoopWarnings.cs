@@ -21,6 +21,9 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     // A client that asks to block and never does is not a poller. So its loop can be as slow as a script that starts curl for each turn.
     private static readonly LoopRule Watches = Reads with { ShortestPause = TimeSpan.FromMilliseconds(50) };
 
+    // A shorter sleep is a mistake of units, such as time.Sleep(1000) in Go.
+    private static readonly TimeSpan ShortestSleep = TimeSpan.FromMilliseconds(1);
+
     private readonly RepeatCounter _repeats = new();
     private readonly long _start = clock.Real.GetTimestamp();
     private readonly LoopView _view = new(store, clock);
@@ -30,10 +33,16 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(_view.Now.Ticks));
 
     /// <summary>Begins all counts again, because the new state can have the same index as the old one.</summary>
-    public void OnReplaced(Replacement replacement) => NotePause();
+    public void OnReplaced(Replacement replacement) => Interlocked.Increment(ref _pauses);
 
-    /// <summary>Begins all counts again, because the service has slept.</summary>
-    public void NotePause() => Interlocked.Increment(ref _pauses);
+    /// <summary>Begins all counts again if a sleep is a pause. With a sleep of no time, a fixture asks for that.</summary>
+    public void NoteSleep(TimeSpan span)
+    {
+        if (span >= ShortestSleep || span == TimeSpan.Zero)
+        {
+            Interlocked.Increment(ref _pauses);
+        }
+    }
 
     /// <summary>Runs a step that the polling of the service has caused. Neither its time nor its writes begin a count again.</summary>
     public Task<T> IgnoreStepAsync<T>(Func<Task<T>> step) => _view.OmitAsync(step);
@@ -60,8 +69,9 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         var rule = RuleFor(request, hasFailed);
         // A watcher that sends an older index than the server's never blocks. Changes of the cluster therefore do not end its loop.
         var index = rule == Watches && exchange.ResponseIndex > request.Index ? 0 : _view.Now.Index;
-        // An advance of a manual clock can be the end of a pause.
-        var state = (index, clock.Mode is ClockMode.Manual ? now.Cluster.Ticks : 0, Volatile.Read(ref _pauses));
+        // An advance of a manual clock can be the end of a pause. Short advances add up, because they can end the pauses of many workers.
+        var time = clock.Mode is ClockMode.Manual ? now.Cluster.Ticks / ShortestSleep.Ticks : 0;
+        var state = (index, time, Volatile.Read(ref _pauses));
         var count = _repeats.Count(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
         if (count > 0)
         {

@@ -157,6 +157,36 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     [Fact]
+    public async Task SleepOfAMicrosecond_IsNoPause()
+    {
+        for (var sent = 0; sent < Many; sent += 20)
+        {
+            await RepeatAsync(20, "/v1/nodes");
+            var sleep = Server.SendOkAsync("POST", "/_emulator/clock/sleep", """{"By": "1us"}""");
+            await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<Sleepers>().Count == 1);
+            await AdvanceAsync("1us");
+            await sleep;
+        }
+
+        await SingleAsync("busy-loop");
+    }
+
+    [Theory]
+    [InlineData("1us", 1)]
+    [InlineData("100us", 0)]
+    [InlineData("1ms", 0)]
+    public async Task AdvancesBetweenRetries_AreAPause_WhenTheyAddUpToAMillisecond(string by, int warnings)
+    {
+        for (var sent = 0; sent < 2 * RetryLimit; sent++)
+        {
+            await Server.SendAsync("GET", "/v1/node/pool/missing");
+            await AdvanceAsync(by);
+        }
+
+        Assert.Equal(warnings, (await WarningsAsync()).Length);
+    }
+
+    [Fact]
     public async Task WatchWithAPassedIndex_IsABusyLoop_WhateverChanges()
     {
         for (var sent = 0; sent < Many; sent += 20)
