@@ -37,6 +37,7 @@ internal static class EmulatorSetup
         .AddScoped<WaitDetector>()
         .AddScoped<ClockStepper>()
         .AddScoped<TimeWithoutSteps>()
+        .AddScoped<ServiceTimers>()
         .AddScoped<ClusterWarnings>()
         .AddScoped<StartPage>()
         .AddScoped<UiHint>()

@@ -17,6 +17,7 @@ internal sealed class ClusterPoints(
     ClusterFailure course,
     StateStore store,
     SimulatedClock clock,
+    ServiceTimers timers,
     ReleasedRequests released,
     ClusterName cluster,
     ClusterLifetime lifetime,
@@ -125,7 +126,7 @@ internal sealed class ClusterPoints(
         }
 
         var nth = _counts.AddOrUpdate(shape, 1, static (_, count) => count + 1);
-        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, RunName.MaxDepth)), request.IsWrite, clock.Mode);
+        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, RunName.MaxDepth)), request.IsWrite, clock.Mode, timers.AllFollowClock);
         return nth;
     }
 

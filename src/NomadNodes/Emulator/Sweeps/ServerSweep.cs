@@ -17,6 +17,7 @@ internal sealed class ServerSweep
     private volatile PlannedRun? _planned;
     private SweepPoint? _plannedPoint;
     private long _steps;
+    private bool _mayHaveRealTimers;
 
     /// <summary>Gets the planned failure, or null.</summary>
     public PlannedRun? Planned => _planned;
@@ -48,6 +49,7 @@ internal sealed class ServerSweep
             _clocks.Clear();
             _injections.Clear();
             _steps = 0;
+            _mayHaveRealTimers = false;
         }
 
         Crash.End();
@@ -60,7 +62,7 @@ internal sealed class ServerSweep
         _planned = null;
     }
 
-    public void NotePoint(SweepPoint point, bool isWrite, ClockMode clock)
+    public void NotePoint(SweepPoint point, bool isWrite, ClockMode clock, bool allTimersFollowClock)
     {
         lock (_lock)
         {
@@ -70,6 +72,7 @@ internal sealed class ServerSweep
             var rounds = (known?.Rounds ?? 0) + (point.Nth == 1 ? 1 : 0);
             _shapes[point.Shape] = new SeenShape(Math.Max(known?.Count ?? 0, point.Nth), rounds, isWrite, afterWrite);
             _clocks.Add(clock);
+            _mayHaveRealTimers |= !allTimersFollowClock;
         }
     }
 
@@ -131,6 +134,7 @@ internal sealed class ServerSweep
                 story)
             {
                 Rounds = _shapes.Values.Select(seen => seen.Rounds).DefaultIfEmpty().Max(),
+                AllTimersFollowClock = !_mayHaveRealTimers,
             };
         }
     }

@@ -59,6 +59,7 @@ internal static class ClusterSetup
         .AddStateful<Sleepers>()
         .AddStateful<WaitDetector>()
         .AddStateful<TimeWithoutSteps>()
+        .AddStateful<ServiceTimers>()
         .AddStateful<RunHistory>()
         .AddStateful<ClusterWarnings>()
         .AddStateful<Disturbances>()

@@ -147,7 +147,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
             yield return $"The sweep cannot prolong the last RunUntilAsync, because even the clean run then fails: {FirstLine(error)}";
         }
 
-        if (!setup.RealTime && Results.Exists(run => run.Outcome.HasRunTheClock || run.Outcome.Seen.Clocks.Any(clock => clock != "real")))
+        if (!setup.RealTime && Results.Exists(run => run.Outcome.HasRunTheClock || run.Outcome.Seen.MayOutrunTimers))
         {
             yield return $"Timeouts and retries in real time were not tested. To test them, use {setup.Terms.RealTime}.";
         }

@@ -27,10 +27,16 @@ internal sealed record SweepView(
     /// <summary>The methods and routes that got status 501 in the same time, where a real cluster has a response.</summary>
     public IReadOnlyList<string> NotImplemented { get; init; } = [];
 
+    /// <summary>Gets whether the test has said of each cluster with a point that its service has no timers in real time.</summary>
+    internal bool AllTimersFollowClock { get; init; }
+
     /// <summary>Gets whether nothing would let the time of a failure pass.</summary>
     internal bool HasStoppedClock => Steps == 0 && Clocks.Contains("manual");
 
     internal bool HasRealClock => Clocks.Contains("real");
+
+    /// <summary>Gets whether the cluster's time can have passed faster than that of the service's timers.</summary>
+    internal bool MayOutrunTimers => !AllTimersFollowClock && Clocks.Any(clock => clock != "real");
 }
 
 /// <summary>What has happened in a cluster since its planned failure.</summary>
