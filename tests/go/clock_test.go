@@ -148,6 +148,21 @@ func TestWriteOutlivesItsClientInAnElection(t *testing.T) {
 	})
 }
 
+func TestReadThatStartsAnElectionEndsAQuery(t *testing.T) {
+	bubble(t, func(t *testing.T, nomad *cluster) {
+		client, ends := newService(nomad), newTimeline()
+		nomad.Call("PUT", "/_emulator/faults", object{"Path": "/v1/node/pools", "Election": true, "Count": 1}, nil)
+		go func() {
+			client.read(t.Context(), "/v1/nodes?index=1000")
+			ends.note()
+		}()
+		time.Sleep(10 * time.Second)
+		takes(t, 0, "", func() error { return client.read(t.Context(), "/v1/node/pools?stale") })
+		time.Sleep(time.Minute)
+		ends.expect(t, "10s")
+	})
+}
+
 func TestInterruptEndsAStream(t *testing.T) {
 	bubble(t, func(t *testing.T, nomad *cluster) {
 		ends := newTimeline()

@@ -1,6 +1,7 @@
 package bubbles
 
 import (
+	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
 	"crypto/rand"
@@ -9,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -115,4 +117,28 @@ func TestSweepBreaksAStream(t *testing.T) {
 			t.Errorf("The service has %d pools after %d streams.", len(pools), streams)
 		}
 	})
+}
+
+func TestSweepSaysThatRealTimeWasNotTestedOnlyOutsideOfABubble(t *testing.T) {
+	t.Parallel()
+	for name, wantsNote := range map[string]bool{"bubble": false, "bubble-and-run": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			if isChild(t) {
+				if wantsNote {
+					nomad := nomadtest.New(t)
+					nomad.Run(func(ctx context.Context) error { newService(nomad).read(ctx, "/v1/nodes"); return nil })
+				}
+				nomadtest.Bubble(t, func(t *testing.T, nomad *cluster) {
+					newService(nomad).read(t.Context(), "/v1/nodes")
+					time.Sleep(3 * time.Minute)
+				})
+				return
+			}
+			output, code := runAgain(t, "nomadnodes", "exec", "--Seed", "empty", "--sweep", "--failures", "error", "--")
+			if code != 0 || strings.Contains(output, "in real time were not tested") != wantsNote {
+				t.Errorf("The exit code is %d:\n%s", code, output)
+			}
+		})
+	}
 }
