@@ -25,9 +25,10 @@ if ! is_new go; then
     PATH=$PWD/artifacts/go/bin:$PATH
 fi
 
-unformatted=$(gofmt -l fixtures/go samples/go tests/go)
+unformatted=$(gofmt -l fixtures/go samples/go tests/go bench/poller)
 [ -z "$unformatted" ] || { echo "bubbles: run gofmt -w on: $unformatted" >&2; exit 1; }
 go -C fixtures/go vet ./...
+go -C bench/poller vet ./...
 
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT

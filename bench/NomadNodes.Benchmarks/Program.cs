@@ -3,15 +3,22 @@ using NomadNodes.Benchmarks.Measurements;
 
 var isShort = args.Contains("--short");
 var nodes = isShort ? 100 : 5_000;
+var span = TimeSpan.FromMinutes(isShort ? 1 : 60);
+string[] failures = [isShort ? "error" : "default"];
 Measurement[] measurements =
 [
+    Polls.InDotNet(span),
+    Polls.In(PollerTest.Python, span),
+    Polls.In(PollerTest.Go, span),
+    Polls.SweepInDotNet(failures),
+    Polls.SweepIn(PollerTest.Python, failures),
+    Polls.SweepIn(PollerTest.Go, failures),
     Starts.InProcess(servers: isShort ? 1 : 20),
     Starts.OfProgram(),
     Registrations.OnNewServer(nodes),
     Registrations.Repeated(nodes),
     Drains.Growth(nodes: isShort ? 20 : 100),
     Reboots.Growth(nodes: isShort ? 20 : 500),
-    ServiceTicks.For(TimeSpan.FromMinutes(isShort ? 1 : 60)),
     BlockedReaders.WakeAll(readers: isShort ? 100 : 10_000),
     Reads.EachNode(nodes, isShort),
     Reads.List(nodes, isShort),
@@ -20,7 +27,7 @@ Measurement[] measurements =
 const string Only = "--only=";
 var names = args.Where(IsOnly).SelectMany(argument => argument[Only.Length..].Split(',')).ToList();
 var folders = args.Where(argument => argument != "--short" && !IsOnly(argument)).ToList();
-var allNames = measurements.Select(measurement => measurement.Name).ToList();
+var allNames = measurements.Select(measurement => measurement.Name).Distinct().ToList();
 List<string> errors =
 [
     .. names.Except(allNames).Select(name => $"'{name}' is not a measurement."),
