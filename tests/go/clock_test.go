@@ -46,6 +46,14 @@ func TestAdvanceAndSleepUseTheBubblesTime(t *testing.T) {
 	})
 }
 
+// Nothing moves the clock here, so a sleep on it would never end.
+func TestSleepOfAMicrosecondTakesRealTime(t *testing.T) {
+	t.Parallel()
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	must(t, nomadtest.New(t).Sleep(ctx, time.Microsecond))
+}
+
 // watchesExactly has a blocking query and a stream, which get a change at 25 s and at 50 s.
 func watchesExactly(t *testing.T, nomad *cluster) {
 	client, responses, lines := newService(nomad), newTimeline(), newTimeline()

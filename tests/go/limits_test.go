@@ -76,6 +76,13 @@ var limits = map[string]limit{
 		}()
 		time.Sleep(time.Minute)
 	}},
+	"retries-with-a-wrong-unit": {failsTheTest, `retry-without-pause`, func(t *testing.T, nomad *cluster) {
+		nomad.Timeout = busyTimeout
+		for range 60 {
+			newService(nomad).read(t.Context(), "/v1/node/pool/missing")
+			time.Sleep(1000)
+		}
+	}},
 	"loop-after-its-context": {failsTheTest, `with a context that had ended\. End the loop`, func(t *testing.T, nomad *cluster) {
 		nomad.Timeout = busyTimeout
 		go func() {

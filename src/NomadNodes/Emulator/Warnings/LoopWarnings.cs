@@ -8,7 +8,8 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator;
 
 /// <summary>Warns of clients that repeat a read or a failed request without a pause. This type is thread-safe.</summary>
-internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, SimulatedClock clock, UrlSecrets secrets)
+internal sealed class LoopWarnings(
+    ClusterWarnings warnings, StateStore store, SimulatedClock clock, ServiceTimers timers, UrlSecrets secrets)
     : IDetector, IStatefulService
 {
     // A correct client repeats a read far less often in a burst. A loop reaches this limit in a fraction of a second.
@@ -33,16 +34,10 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
     public Instant Now => new(clock.Real.GetElapsedTime(_start), TimeSpan.FromTicks(_view.Now.Ticks));
 
     /// <summary>Begins all counts again, because the new state can have the same index as the old one.</summary>
-    public void OnReplaced(Replacement replacement) => Interlocked.Increment(ref _pauses);
+    public void OnReplaced(Replacement replacement) => NotePause();
 
-    /// <summary>Begins all counts again if a sleep is a pause. With a sleep of no time, a fixture asks for that.</summary>
-    public void NoteSleep(TimeSpan span)
-    {
-        if (span >= ShortestSleep || span == TimeSpan.Zero)
-        {
-            Interlocked.Increment(ref _pauses);
-        }
-    }
+    /// <summary>Begins all counts again, because the service has slept.</summary>
+    public void NotePause() => Interlocked.Increment(ref _pauses);
 
     /// <summary>Runs a step that the polling of the service has caused. Neither its time nor its writes begin a count again.</summary>
     public Task<T> IgnoreStepAsync<T>(Func<Task<T>> step) => _view.OmitAsync(step);
@@ -72,7 +67,9 @@ internal sealed class LoopWarnings(ClusterWarnings warnings, StateStore store, S
         // An advance of a manual clock can be the end of a pause. Short advances add up, because they can end the pauses of many workers.
         var time = clock.Mode is ClockMode.Manual ? now.Cluster.Ticks / ShortestSleep.Ticks : 0;
         var state = (index, time, Volatile.Read(ref _pauses));
-        var count = _repeats.Count(new EndedRequest(hash.ToHashCode(), state, begun, now), rule);
+        // A correct service can read the same object often in one instant. If such reads never end, a bubble notices that by itself.
+        var countsRealTime = !hasFailed || !timers.AllFollowClock;
+        var count = _repeats.Count(new EndedRequest(hash.ToHashCode(), state, begun, now), rule, countsRealTime);
         if (count > 0)
         {
             warnings.Report(

@@ -13,7 +13,8 @@ internal sealed class RepeatCounter
     public void NoteProgress() => Interlocked.Increment(ref _progress);
 
     /// <summary>Follows a request that has ended. Returns how many requests of a loop are to be reported with it, usually 0.</summary>
-    public int Count(in EndedRequest request, LoopRule rule)
+    /// <param name="countsRealTime">False if the service cannot sleep in real time, so that such time only shows a busy machine.</param>
+    public int Count(in EndedRequest request, LoopRule rule, bool countsRealTime = true)
     {
         var bucket = LazyInitializer.EnsureInitialized(ref _buckets[(uint)request.Hash % _buckets.Length], static () => new Bucket());
         if (!bucket.Lock.TryEnter())
@@ -23,7 +24,7 @@ internal sealed class RepeatCounter
 
         try
         {
-            return Count(ref bucket.RunOf(request.Hash), request, rule);
+            return Count(ref bucket.RunOf(request.Hash), request, rule, countsRealTime);
         }
         finally
         {
@@ -31,10 +32,10 @@ internal sealed class RepeatCounter
         }
     }
 
-    private int Count(ref Run run, in EndedRequest request, LoopRule rule)
+    private int Count(ref Run run, in EndedRequest request, LoopRule rule, bool countsRealTime)
     {
         var (last, progress) = (run.Last, run.Progress);
-        var pause = request.Begun.Since(last.Ended);
+        var pause = countsRealTime ? request.Begun.Since(last.Ended) : request.Begun.Cluster - last.Ended.Cluster;
         var reported = 0;
         // Requests that overlap come from several clients or workers, each of which may pause.
         if (last.Hash != request.Hash || last.State != request.State || request.Begun.Real < last.Ended.Real || pause >= rule.FullPause)

@@ -26,8 +26,8 @@ internal static class WarningDocs
             * A pause is 3 ms or more between a response and the next identical request, in real time or on the cluster's clock. So a slow
               loop has no warning, such as a script that starts curl, or a round over many paths. The server cannot tell it from several
               clients that pause.
-            * A `clock/sleep` of 1 ms or more is a pause, and so is one of 0s. Each millisecond that passes on a manual clock is a pause,
-              too, except in a `clock/step` that the repetitions have caused.
+            * A `clock/sleep` is a pause. So is each millisecond that passes on a manual clock, except in a `clock/step` that the
+              repetitions have caused. After a step with `AllTimersFollow`, real time is no pause before a retry.
             * If a read asks to block, a pause is 50 ms or more. It asks with an `index` above 0, or with `index` and `wait`.
             * Requests are not a loop if they overlap, if the service sends other, new requests between them, or if the cluster changes
               between them. Changes do not matter in such a step, or for a read that asks to block with an index that it has seen passed.

@@ -157,18 +157,17 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     [Fact]
-    public async Task SleepOfAMicrosecond_IsNoPause()
+    public async Task RealTime_IsNoPause_IfAllTimersFollowTheClock()
     {
-        for (var sent = 0; sent < Many; sent += 20)
+        await Server.SendOkAsync("POST", "/_emulator/clock/step", """{"By": "0s", "Timeout": "0s", "AllTimersFollow": true}""");
+
+        for (var sent = 0; sent < 2 * RetryLimit; sent++)
         {
-            await RepeatAsync(20, "/v1/nodes");
-            var sleep = Server.SendOkAsync("POST", "/_emulator/clock/sleep", """{"By": "1us"}""");
-            await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<Sleepers>().Count == 1);
-            await AdvanceAsync("1us");
-            await sleep;
+            await Server.SendAsync("GET", "/v1/node/pool/missing");
+            await PauseAsync(TimeSpan.FromSeconds(1));
         }
 
-        await SingleAsync("busy-loop");
+        await SingleAsync("retry-without-pause");
     }
 
     [Theory]

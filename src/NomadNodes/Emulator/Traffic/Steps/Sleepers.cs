@@ -54,7 +54,7 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
         {
             timer.Dispose();
             Wake(end, hasPassed: false);
-            loops.NoteSleep(span);
+            loops.NotePause();
             requests.EndSleep();
         }
     }
