@@ -4,15 +4,11 @@
 set -euo pipefail
 shopt -s extglob
 cd "$(dirname "$0")/.."
+source build/common.sh
 readonly nobody=65534
 scratch=$(mktemp -d)
 server=
-
-fail() {
-    echo "image check: $1" >&2
-    [ ! -f "$scratch/log" ] || cat "$scratch/log" >&2
-    exit 1
-}
+server_log=$scratch/log
 
 cleanup() {
     if [ -n "$server" ]; then kill -KILL "$server" 2>/dev/null || true; fi
@@ -99,14 +95,8 @@ folders=(--Data:Directory "$scratch/image/data" --Seeds:Directory "$scratch/imag
 ) >"$scratch/log" 2>&1 &
 server=$!
 
-url=
-for _ in $(seq 600); do
-    kill -0 "$server" 2>/dev/null || fail "the server ended"
-    url=$(sed -n 's/^NomadNodes .* answers at //p' "$scratch/log")
-    [ -z "$url" ] || break
-    sleep 0.1
-done
-[ -n "$url" ] || fail "the server did not start in 60 seconds"
+wait_for_server "$server" 60 grep -q ' answers at http' "$scratch/log"
+url=$(sed -n 's/^NomadNodes .* answers at //p' "$scratch/log")
 
 probe=("$scratch/image/app/nomadnodes" probe)
 env "${environment[@]}" "${as_user[@]}" "${probe[@]}" --Http:Port "${url##*:}" "${folders[@]}" || fail "the container's health check fails"

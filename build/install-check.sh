@@ -3,17 +3,12 @@
 # They get an empty home folder, and clone the last commit of this repository. Needs Linux, git, curl and Python 3.11 with venv.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-repository=$PWD
+source build/common.sh
 scratch=$(mktemp -d)
 log=$scratch/log
 touch "$log"
 server=
 trap '[ $? -eq 0 ] || cat "$log" >&2; stop_server; rm -rf "$scratch"' EXIT
-
-fail() {
-    echo "install: $1" >&2
-    exit 1
-}
 
 # example PAGE HEADING [NUMBER]: prints a block of bash or C# from this section. The default is its first.
 example() {
@@ -41,17 +36,13 @@ run() {
 
 # serves PAGE HEADING: the block starts a server with the demo cluster and the manual.
 serves() {
-    local commands address deadline=$((SECONDS + 900))
+    local commands address
     commands=$(example "$@")
     : >"$log"
     NOMADNODES_Http__Port=0 setsid bash -ec "$commands" >>"$log" 2>&1 &
     server=$!
-    until address=$(grep -m 1 -oP '(?<= answers at )\S+' "$log"); do
-        if ! kill -0 "$server" 2>/dev/null || [ "$SECONDS" -gt "$deadline" ]; then
-            fail "the server of $1 has not started"
-        fi
-        sleep 0.1
-    done
+    wait_for_server "$server" 900 grep -q ' answers at http' "$log"
+    address=$(grep -m 1 -oP '(?<= answers at )\S+' "$log")
     [[ $(curl -fsS --noproxy '*' --max-time 60 "$address/v1/nodes") == *'"Name":"nomad-4"'* ]] || fail "the server of $1 has no demo"
     curl -fsS --noproxy '*' --max-time 60 -o /dev/null "$address/_emulator/docs/sweep.md"
     stop_server

@@ -1,19 +1,13 @@
 #!/usr/bin/env bash
 # Lints the Python, shell and JavaScript files that are not in unlinted.txt, and checks the types of those that are not tests.
-# Lints the workflows.
+# Lints the workflows, and checks the format of the Go files. It gets missing tools with micromamba or conda, and npm.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+source build/common.sh
 
 # mypy reads the types of pytest, which the plugin imports.
 if ! command -v ruff mypy pytest shellcheck actionlint | sed -n 5p | grep -q .; then
-    if [ ! -x artifacts/lint/bin/pytest ]; then
-        installer=$(command -v micromamba || command -v conda) ||
-            { echo "lint: install micromamba or conda, or else ruff, mypy, pytest, shellcheck and actionlint" >&2; exit 1; }
-        rm -rf artifacts/lint
-        "$installer" create -q -y -p "$PWD/artifacts/lint" -c conda-forge --override-channels \
-            ruff=0.16 mypy=2.3 pytest shellcheck=0.11 actionlint=1.7 >/dev/null
-    fi
-    PATH=$PWD/artifacts/lint/bin:$PATH
+    install_tools lint ruff=0.16 mypy=2.3 pytest shellcheck=0.11 actionlint=1.7
 fi
 
 files() {
@@ -28,6 +22,10 @@ ruff check --quiet --no-cache --line-length 140 "${python[@]}"
 mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"
 shellcheck "${shell[@]}"
 actionlint .github/workflows/*.yml samples/github-actions/*.yml
+
+use_new_go
+unformatted=$(gofmt -l fixtures samples tests)
+[ -z "$unformatted" ] || fail "run gofmt -w on: $unformatted"
 
 mapfile -t javascript < <(files '*.js' && files '*.mjs')
 mapfile -t modules < <(files '*.js' | grep -v '^tests/\|\.test\.js$')

@@ -3,26 +3,24 @@
 # test framework, and the tests of services that use other versions of the packages that the server's library references. build/install-check.sh uses a clone.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-repository=$PWD
+source build/common.sh
 packages=$repository/artifacts/packages
 scratch=$(mktemp -d)
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$scratch"' EXIT
 
 # answers COMMAND...: starts a server by this command in an empty folder, and asks it for its nodes.
 answers() {
-    local folder server
+    local folder server server_log
     folder=$(mktemp -d -p "$scratch")
-    (cd "$folder" && exec "$@" -ready-file ready --Http:Port 0) >"$folder.log" 2>&1 &
+    server_log=$folder.log
+    (cd "$folder" && exec "$@" -ready-file ready --Http:Port 0) >"$server_log" 2>&1 &
     server=$!
-    until [ -s "$folder/ready" ]; do
-        kill -0 "$server" 2>/dev/null || { cat "$folder.log"; return 1; }
-        sleep 0.1
-    done
-    curl -sf "$(cat "$folder/ready")/v1/nodes" | grep -q '"Name":"nomad-4"' || { echo "$* does not answer"; return 1; }
-    curl -sf -o /dev/null "$(cat "$folder/ready")/_emulator/docs/sweep.md" || { echo "$* has no manual"; return 1; }
+    wait_for_server "$server" 120 test -s "$folder/ready"
+    curl -sf "$(cat "$folder/ready")/v1/nodes" | grep -q '"Name":"nomad-4"' || fail "$* does not answer"
+    curl -sf -o /dev/null "$(cat "$folder/ready")/_emulator/docs/sweep.md" || fail "$* has no manual"
     kill "$server"
     wait "$server"
-    [ -s "$folder/data/nomadnodes.db" ] || { echo "$* stores nothing"; return 1; }
+    [ -s "$folder/data/nomadnodes.db" ] || fail "$* stores nothing"
     echo "answers: $*"
 }
 

@@ -4,26 +4,17 @@
 set -euo pipefail
 out=${1:+$(realpath -m "$1")}
 cd "$(dirname "$0")/.."
+source build/common.sh
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 scratch=$(mktemp -d)
 server=
+server_log=$scratch/log
 trap '[ -z "$server" ] || kill -KILL "$server" 2>/dev/null || true; rm -rf "$scratch"' EXIT
-
-fail() {
-    echo "single file: $1" >&2
-    cat "$scratch/log" >&2
-    exit 1
-}
 
 start() {
     env -i PATH=/nonexistent HOME="$scratch" "$program" -ready-file ready --Http:Port 0 >log 2>&1 &
     server=$!
-    local deadline=$((SECONDS + 60))
-    until [ -s ready ]; do
-        kill -0 "$server" 2>/dev/null || fail "the server ended"
-        [ "$SECONDS" -lt "$deadline" ] || fail "the server did not start in 60 seconds"
-        sleep 0.1
-    done
+    wait_for_server "$server" 60 test -s ready
     address=$(cat ready)
 }
 

@@ -3,16 +3,13 @@
 set -euo pipefail
 program=$(realpath "${1:?"usage: tests/clients/run.sh PROGRAM"}")
 cd "$(dirname "$0")/../.."
+source build/common.sh
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 # A proxy of the environment is not for this machine's own servers.
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
 scratch=$(mktemp -d)
 server=
-
-fail() {
-    echo "clients: $1" >&2
-    exit 1
-}
+server_log=$scratch/log
 
 cleanup() {
     if [ -n "$server" ]; then kill -KILL "$server" 2>/dev/null || true; fi
@@ -27,12 +24,7 @@ build/tools.sh node npm || fail "the clients are npm packages: they need Node.js
 
 "$program" -ready-file "$scratch/ready" --Http:Port 0 --Data:Directory "" >"$scratch/log" 2>&1 &
 server=$!
-for _ in $(seq 300); do
-    [ ! -f "$scratch/ready" ] || break
-    kill -0 "$server" 2>/dev/null || { cat "$scratch/log" >&2; fail "the server ended"; }
-    sleep 0.1
-done
-[ -f "$scratch/ready" ] || fail "the server did not start in thirty seconds"
+wait_for_server "$server" 30 test -s "$scratch/ready"
 
 for client in nomad-client mcp-nomad; do
     echo "clients: $client"

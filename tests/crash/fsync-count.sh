@@ -4,8 +4,11 @@
 # a missing sync. Needs strace and curl.
 set -euo pipefail
 program=$(realpath "${1:?"usage: tests/crash/fsync-count.sh PROGRAM [--Key value]..."}")
+cd "$(dirname "$0")/../.."
+source build/common.sh
 writes=50
 scratch=$(mktemp -d)
+server_log=$scratch/log
 trap 'if [ -s "$scratch/pid" ]; then kill "$(cat "$scratch/pid")" 2>/dev/null || true; fi; wait; rm -rf "$scratch"' EXIT
 cd "$scratch"
 
@@ -13,10 +16,7 @@ cd "$scratch"
 strace -f -qq -y --seccomp-bpf -e trace=fsync,fdatasync -o trace \
     sh -c 'echo $$ >pid; exec "$@"' sh "$program" -ready-file ready --Http:Port 0 "${@:2}" >log 2>&1 &
 tracer=$!
-until [ -s ready ]; do
-    kill -0 "$tracer" 2>/dev/null || { cat log; echo "syncs: the server did not start"; exit 1; }
-    sleep 0.1
-done
+wait_for_server "$tracer" 120 test -s ready
 
 syncs_of() { grep -cF "/$1>" trace || true; }
 

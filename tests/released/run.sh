@@ -5,7 +5,11 @@ set -uo pipefail
 shopt -s extglob
 program=$(realpath "${1:?"usage: tests/released/run.sh PROGRAM [SCRIPT [ARGUMENT...]]"}")
 only=${2:+$(realpath "$2")}
-cd "$(dirname "$0")" || exit
+cd "$(dirname "$0")/../.." || exit
+source build/common.sh
+# The samples of Bubble need a new Go. The others keep the one on the PATH, which can be older.
+[[ -n $only && $only != */samples.py ]] || (use_new_go) || exit
+cd tests/released || exit
 export PYTHONPATH=$PWD${PYTHONPATH:+:$PYTHONPATH} PYTHONDONTWRITEBYTECODE=1
 export CORRECTED=$PWD/corrected.txt
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
@@ -14,14 +18,12 @@ trap 'kill $(jobs -p) 2>/dev/null; wait; rm -rf "$scratch"' EXIT
 
 # with_server SCRIPT: runs a check against a new server with the default settings.
 with_server() {
-    local folder
+    local folder server_log
     folder=$(mktemp -d -p "$scratch")
-    "$program" -ready-file "$folder/ready" --Http:Port 0 --Data:Directory "" >"$folder/log" 2>&1 &
+    server_log=$folder/log
+    "$program" -ready-file "$folder/ready" --Http:Port 0 --Data:Directory "" >"$server_log" 2>&1 &
     trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
-    until [ -f "$folder/ready" ]; do
-        kill -0 $! 2>/dev/null || { cat "$folder/log"; echo "the server did not start"; return 1; }
-        sleep 0.1
-    done
+    wait_for_server $! 120 test -s "$folder/ready"
     "$1" "$(cat "$folder/ready")"
 }
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the fixtures of 0.4.0, which users pin or copy, pass their samples against a later server: samples.py PROGRAM
 
-Needs pytest, go and node. The samples of Bubble need Go 1.25 or later, on the PATH or where build/bubble-check.sh installs it.
+Needs pytest, go and node. The samples of Bubble need Go 1.25 or later, on the PATH or where run.sh installs it.
 """
 
 import shutil
