@@ -19,20 +19,21 @@ RUN dotnet restore src/NomadNodes.Agent -a $TARGETARCH
 # .dockerignore selects the files.
 COPY . .
 
-FROM source AS single-file
-ARG TARGETARCH
-RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --self-contained -p:PublishSingleFile=true -o file
-
-# docker build --target file -o FOLDER . writes the program for Linux, which needs no .NET.
-FROM scratch AS file
-COPY --from=single-file /source/file/nomadnodes /nomadnodes
-
 # The image's user must be able to read the files, whatever the umask of the clone is.
 FROM source AS build
 ARG TARGETARCH
 RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --no-restore -o image/app \
     && mkdir image/data image/seeds \
     && chmod -R a+rX,go-w image
+
+# This stage reuses what the one before it has compiled.
+FROM build AS single-file
+ARG TARGETARCH
+RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --self-contained -p:PublishSingleFile=true -o file
+
+# docker build --target file -o FOLDER . writes the program for Linux, which needs no .NET.
+FROM scratch AS file
+COPY --from=single-file /source/file/nomadnodes /nomadnodes
 
 # The last stage is the default target.
 # This image has no shell, so the program checks its own health, and the folders come from the build stage.

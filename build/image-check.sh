@@ -25,7 +25,7 @@ tar -c "${excluded[@]}" --mode=go= "${included[@]}" | tar -x -C "$scratch/contex
 
 architecture=amd64
 [ "$(uname -m)" != aarch64 ] || architecture=arm64
-stage=none folder=$scratch/build environment=() source_environment=()
+stage=none folder=$scratch/build environment=()
 
 # copy SOURCE... FOLDER: the sources are patterns in the context.
 copy() {
@@ -40,16 +40,8 @@ for instruction in "${instructions[@]}"; do
     read -ra words <<<"$instruction"
     case "$stage $instruction" in
         "none FROM "*" AS source") stage=sdk ;;
-        # NuGet's files have absolute paths, so these stages share the folder. Each one begins with the state after the restore.
-        *" FROM source AS "*)
-            if [ ! -d "$scratch/source" ]; then
-                cp -a "$scratch/build" "$scratch/source"
-                source_environment=("${environment[@]}")
-            fi
-            rm -rf "$scratch/build"
-            cp -a "$scratch/source" "$scratch/build"
-            stage=sdk environment=("${source_environment[@]}")
-            ;;
+        # Each of these stages goes on where the one before it has ended.
+        "sdk FROM source AS build" | "sdk FROM build AS single-file") ;;
         *" FROM scratch AS file") stage="file" ;;
         *" FROM "*) stage=image environment=() ;;
         @(sdk|image)" ENV "*) environment+=("${words[@]:1}") ;;

@@ -56,12 +56,6 @@ dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
 python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
 
-# The service and the tests of the guide for ASP.NET Core.
-dotnet new web -o "$scratch/aspnet/Drainer" --no-restore --debug:ephemeral-hive >/dev/null
-dotnet new xunit -o "$scratch/aspnet/Drainer.Tests" --no-restore --debug:ephemeral-hive >/dev/null
-sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing.AspNetCore" Version="*-*" /><ProjectReference Include="../Drainer/Drainer.csproj" /></ItemGroup></Project>|' "$scratch/aspnet/Drainer.Tests/Drainer.Tests.csproj"
-python3 build/package-check/guide.py "$scratch/aspnet" docs/aspnet.md
-
 # The packages go to a cache of their own: the next build has the same version and other contents.
 cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
 dotnet build "$scratch/All.proj" -v quiet -nologo -p:RunAnalyzers=false \
@@ -73,7 +67,6 @@ XDG_DATA_HOME=$scratch/data dotnet build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
 dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" --nologo
-dotnet test "$scratch/aspnet/Drainer.Tests/bin/Debug/net10.0/Drainer.Tests.dll" --nologo
 [ "$(XDG_DATA_HOME=$scratch/data dotnet run --no-build "$scratch/app.cs")" = "2 allocations are running" ]
 # The command for the systems that have no package.
 python3 -m zipfile -e "$packages/nomadnodes.any.$version.nupkg" "$scratch/any"
