@@ -16,8 +16,9 @@ import tempfile
 import venv
 from pathlib import Path
 
+from code_blocks import code_blocks
+
 ROOT = Path(__file__).resolve().parent.parent
-NAMED_BLOCK = re.compile(r"`([\w.]+)`:\n\n```(\w+)\n(.*?)^```$", re.DOTALL | re.MULTILINE)
 DESCRIBE_PACKAGE = """
 import importlib.metadata, re
 package = importlib.metadata.distribution("pytest-nomadnodes")
@@ -34,14 +35,15 @@ class Project:
     def __init__(self, folder: Path, guide: str, path: str) -> None:
         self.folder = folder
         self.guide = (ROOT / "docs" / guide).read_text("utf-8")
+        self.files = [block for block in code_blocks(ROOT / "docs" / guide) if block.file]
         self.variables = {"PATH": path, "HOME": str(Path.home()), "DOTNET_BUNDLE_EXTRACT_BASE_DIR": str(folder.parent / "extracted")}
         folder.mkdir()
-        for name, language, text in NAMED_BLOCK.findall(self.guide):
+        for name, language, text in self.files:
             if language != "diff":
                 (folder / name).write_text(text, "utf-8")
 
     def fix_bugs(self) -> None:
-        for name, language, text in NAMED_BLOCK.findall(self.guide):
+        for name, language, text in self.files:
             if language == "diff":
                 old, new = ("".join(re.findall(rf"(?m)^[{marker}](.*\n)", text)) for marker in "-+")
                 (self.folder / name).write_text((self.folder / name).read_text("utf-8").replace(old, new), "utf-8")

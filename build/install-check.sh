@@ -122,13 +122,13 @@ run docs/go.md Install
 for page in docs/first-test.md docs/test-an-autoscaler.md; do
     cd ~
     run "$page" "Create the project"
-    python3 "$repository/build/package-check/guide.py" . "$repository/$page" >"$log"
+    python3 "$repository/build/save-guide.py" . "$repository/$page" >"$log"
     dotnet build >"$log"
 done
 
 cd ~
 run docs/aspnet.md "Create the projects"
-python3 "$repository/build/package-check/guide.py" . "$repository/docs/aspnet.md" >"$log"
+python3 "$repository/build/save-guide.py" . "$repository/docs/aspnet.md" >"$log"
 run docs/aspnet.md "See the server's log"
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 

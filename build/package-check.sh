@@ -54,7 +54,7 @@ done
 # A new test project with the examples of the library's reference, and of the guides that no other test follows.
 dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/dev/null
 sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
-python3 build/package-check/examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
+python3 build/save-examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
 
 # The packages go to a cache of their own: the next build has the same version and other contents.
 cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}

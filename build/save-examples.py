@@ -2,18 +2,16 @@
 
 The statements of a guide are a test. Those of the reference are only compiled.
 
-usage: examples.py FOLDER REFERENCE GUIDE...
+usage: save-examples.py FOLDER REFERENCE GUIDE...
 """
 import pathlib
 import re
 import sys
 
+from code_blocks import code_blocks
+
 folder, reference, *guides = map(pathlib.Path, sys.argv[1:])
-blocks = [
-    (page, block)
-    for page in [reference, *guides]
-    for block in re.findall(r"^```csharp\n(.*?)^```", page.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
-]
+blocks = [(page, block.text) for page in [reference, *guides] for block in code_blocks(page) if block.language == "csharp"]
 # The first block has the namespaces of all examples.
 _, usings = blocks.pop(0)
 methods = ""
