@@ -20,8 +20,8 @@ public sealed class FilterExpression
     {
         ArgumentNullException.ThrowIfNull(type);
         var compiler = new Compiler(type, _dialect);
-        var test = compiler.Compile(_tree);
-        return new FilterPredicate<T>(type, test, test.ToBatchTest(type), compiler.Collections);
+        var condition = compiler.Compile(_tree);
+        return new FilterPredicate<T>(type, condition, condition.ToBatchCondition(type), compiler.Collections);
     }
 
     /// <summary>Returns an equivalent expression with normalized spaces, quoted values and no unnecessary parentheses.</summary>

@@ -7,13 +7,13 @@ namespace NomadNodes.Filtering;
 public sealed class FilterPredicate<T>
 {
     private readonly FilterType<T> _type;
-    private readonly Test _test;
-    private readonly BatchTest<T>? _batchTest;
+    private readonly Condition _condition;
+    private readonly BatchCondition<T>? _batchCondition;
     private readonly int _collections;
     private Binding[]? _spare;
 
-    internal FilterPredicate(FilterType<T> type, Test test, BatchTest<T>? batchTest, int collections) =>
-        (_type, _test, _batchTest, _collections) = (type, test, batchTest, collections);
+    internal FilterPredicate(FilterType<T> type, Condition condition, BatchCondition<T>? batchCondition, int collections) =>
+        (_type, _condition, _batchCondition, _collections) = (type, condition, batchCondition, collections);
 
     /// <summary>
     /// Evaluates the filter for one record. This allocates memory only if the evaluation fails, if the delegates of the members allocate,
@@ -49,9 +49,9 @@ public sealed class FilterPredicate<T>
         return records.Length;
     }
 
-    internal BatchResult EvaluateInBatch(T record) => _batchTest?.Run(record) ?? BatchResult.Unsure;
+    internal BatchResult EvaluateInBatch(T record) => _batchCondition?.Run(record) ?? BatchResult.Unsure;
 
-    /// <summary>Evaluates the filter without the batch test. The result is the same.</summary>
+    /// <summary>Evaluates the filter without the batch condition. The result is the same.</summary>
     internal FilterResult EvaluateFully(T record)
     {
         if (_collections > 0)
@@ -60,7 +60,7 @@ public sealed class FilterPredicate<T>
         }
 
         var evaluation = new Evaluation(_type.Wrap(record), []);
-        var matches = _test.Evaluate(ref evaluation);
+        var matches = _condition.Evaluate(ref evaluation);
         return evaluation.Error is { } error ? new FilterResult(error) : new FilterResult(matches);
     }
 
@@ -68,7 +68,7 @@ public sealed class FilterPredicate<T>
     {
         // The initial value of all results is "unsure".
         Span<BatchResult> results = stackalloc BatchResult[Batch.Size];
-        _batchTest?.Run(records, results);
+        _batchCondition?.Run(records, results);
         for (var i = 0; i < records.Length; i++)
         {
             var result = results[i] == BatchResult.Unsure ? EvaluateFully(records[i]) : new FilterResult(results[i] == BatchResult.Yes);
@@ -87,7 +87,7 @@ public sealed class FilterPredicate<T>
     {
         var bindings = Interlocked.Exchange(ref _spare, null) ?? new Binding[_collections];
         var evaluation = new Evaluation(_type.Wrap(record), bindings);
-        var matches = _test.Evaluate(ref evaluation);
+        var matches = _condition.Evaluate(ref evaluation);
 
         // The array must not keep records alive.
         Array.Clear(bindings);

@@ -1,9 +1,9 @@
 namespace NomadNodes.Filtering.Compilation;
 
-/// <summary>Follows the branches of a <see cref="LogicTest"/>. Each branch tests all values that reach it together.</summary>
+/// <summary>Follows the branches of a <see cref="LogicCondition"/>. Each branch checks all values that reach it together.</summary>
 /// <param name="branches">The branches.</param>
-/// <param name="tests">The batch test of each branch, or null if it has none.</param>
-internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : BatchTest<T>
+/// <param name="conditions">The batch condition of each branch, or null if it has none.</param>
+internal sealed class BatchLogic<T>(Branch[] branches, BatchCondition<T>?[] conditions) : BatchCondition<T>
 {
     private const int Unsure = int.MinValue;
 
@@ -15,9 +15,9 @@ internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : 
         places.Fill(current);
         while (current >= 0)
         {
-            if (tests[current] is { } test)
+            if (conditions[current] is { } condition)
             {
-                RunAt(current, test, values, places, results);
+                RunAt(current, condition, values, places, results);
             }
 
             current = Follow(current, places, results);
@@ -29,11 +29,12 @@ internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : 
         }
     }
 
-    private static void RunAt(int current, BatchTest<T> test, ReadOnlySpan<T> values, ReadOnlySpan<int> places, Span<BatchResult> results)
+    private static void RunAt(
+        int current, BatchCondition<T> condition, ReadOnlySpan<T> values, ReadOnlySpan<int> places, Span<BatchResult> results)
     {
         if (!places.ContainsAnyExcept(current))
         {
-            test.Run(values, results);
+            condition.Run(values, results);
             return;
         }
 
@@ -47,7 +48,7 @@ internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : 
             }
         }
 
-        reached.Run(test, results);
+        reached.Run(condition, results);
     }
 
     /// <summary>Moves the values on that were at a branch. Returns the next branch that has values, or a negative number.</summary>
@@ -60,7 +61,7 @@ internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : 
             {
                 places[i] = results[i] switch
                 {
-                    _ when tests[current] is null => Unsure,
+                    _ when conditions[current] is null => Unsure,
                     BatchResult.Yes => branch.IfTrue,
                     BatchResult.No => branch.IfFalse,
                     _ => Unsure,
@@ -74,7 +75,7 @@ internal sealed class BatchLogic<T>(Branch[] branches, BatchTest<T>?[] tests) : 
     }
 }
 
-/// <summary>The values of a batch that need another test, stored contiguously with their original positions.</summary>
+/// <summary>The values of a batch that need another condition, stored contiguously with their original positions.</summary>
 /// <param name="buffer">A buffer for the values.</param>
 /// <param name="places">A buffer of the same length for the positions.</param>
 /// <param name="results">A buffer of the same length for the results.</param>
@@ -91,15 +92,15 @@ internal ref struct Selected<T>(Span<T> buffer, Span<byte> places, Span<BatchRes
         _places[_count++] = (byte)place;
     }
 
-    /// <summary>Tests the values and writes each result to its original position.</summary>
-    public readonly void Run(BatchTest<T> test, Span<BatchResult> all)
+    /// <summary>Checks the values and writes each result to its original position.</summary>
+    public readonly void Run(BatchCondition<T> condition, Span<BatchResult> all)
     {
         if (_count == 0)
         {
             return;
         }
 
-        test.Run(_values[.._count], _results);
+        condition.Run(_values[.._count], _results);
         for (var i = 0; i < _count; i++)
         {
             all[_places[i]] = _results[i];

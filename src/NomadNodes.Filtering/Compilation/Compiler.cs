@@ -3,23 +3,23 @@ using NomadNodes.Filtering.Tree;
 
 namespace NomadNodes.Filtering.Compilation;
 
-/// <summary>Compiles an expression to tests for a type of record.</summary>
+/// <summary>Compiles an expression to conditions for a type of record.</summary>
 internal sealed class Compiler(FilterType record, FilterDialect dialect)
 {
     /// <summary>Gets the number of collections, each of which needs a binding during the evaluation.</summary>
     public int Collections { get; private set; }
 
-    public Test Compile(Expression expression) => Compile(expression, null);
+    public Condition Compile(Expression expression) => Compile(expression, null);
 
-    private Test Compile(Expression expression, Scope? scope) => expression switch
+    private Condition Compile(Expression expression, Scope? scope) => expression switch
     {
-        Logical or Not => LogicTest.Create(expression, operand => Compile(operand, scope)),
+        Logical or Not => LogicCondition.Create(expression, operand => Compile(operand, scope)),
         Collection collection => CompileCollection(collection, scope),
         Match match => CompileMatch(match, CompilePath(match.Selector, scope)),
         _ => throw new ArgumentException($"unknown expression {expression.GetType()}", nameof(expression)),
     };
 
-    private CollectionTest CompileCollection(Collection collection, Scope? scope)
+    private CollectionCondition CompileCollection(Collection collection, Scope? scope)
     {
         var path = CompilePath(collection.Selector, scope);
         var element = path.Type switch
@@ -29,16 +29,16 @@ internal sealed class Compiler(FilterType record, FilterDialect dialect)
             _ => FilterTypes.Any,
         };
         var inner = new Scope(scope, Collections++, path, element, path.Type is IDictionaryType, collection.Names);
-        return new CollectionTest(path, collection, inner.Slot, Compile(collection.Body, inner));
+        return new CollectionCondition(path, collection, inner.Slot, Compile(collection.Body, inner));
     }
 
-    private MatchTest CompileMatch(Match match, CompiledPath path) => match.Operator switch
+    private MatchCondition CompileMatch(Match match, CompiledPath path) => match.Operator switch
     {
-        MatchOperator.Equal => new EqualTest(path, match.Negated, new MatchValue(match.Value)),
-        MatchOperator.Contains => new ContainsTest(path, match.Negated, new MatchValue(match.Value)),
-        MatchOperator.Matches => new MatchesTest(path, match.Negated, match.Value, dialect),
-        MatchOperator.IsEmpty => new IsEmptyTest(path, match.Negated),
-        _ => new IsNilTest(path, match.Negated),
+        MatchOperator.Equal => new EqualCondition(path, match.Negated, new MatchValue(match.Value)),
+        MatchOperator.Contains => new ContainsCondition(path, match.Negated, new MatchValue(match.Value)),
+        MatchOperator.Matches => new MatchesCondition(path, match.Negated, match.Value, dialect),
+        MatchOperator.IsEmpty => new IsEmptyCondition(path, match.Negated),
+        _ => new IsNilCondition(path, match.Negated),
     };
 
     /// <summary>The names of a collection hide members of the record and names of outer collections.</summary>
@@ -82,9 +82,9 @@ internal sealed class Compiler(FilterType record, FilterDialect dialect)
 }
 
 /// <summary>The operator <c>==</c>.</summary>
-internal sealed class EqualTest(CompiledPath path, bool negated, MatchValue expected) : MatchTest(path, negated)
+internal sealed class EqualCondition(CompiledPath path, bool negated, MatchValue expected) : MatchCondition(path, negated)
 {
-    public override Func<string?, BatchResult> BatchTestOfText()
+    public override Func<string?, BatchResult> BatchConditionOfText()
     {
         var (wanted, equal, other) = (expected.Text, ResultOf(true), ResultOf(false));
         if (wanted.Length == 0)
@@ -95,7 +95,7 @@ internal sealed class EqualTest(CompiledPath path, bool negated, MatchValue expe
         return text => string.Equals(text, wanted, StringComparison.Ordinal) ? equal : other;
     }
 
-    public override Func<T, BatchResult>? BatchTestOfBits<T>(FilterType<T> type) =>
+    public override Func<T, BatchResult>? BatchConditionOfBits<T>(FilterType<T> type) =>
         expected.CanBe(type.Kind) ? value => ResultOf(expected.IsEqual(type.Wrap(value))) : null;
 
     protected override bool Matches(in FilterValue value, ref Evaluation evaluation) =>

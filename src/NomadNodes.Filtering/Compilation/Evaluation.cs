@@ -23,7 +23,7 @@ internal struct Evaluation
 
     public readonly FilterValue Record { get; }
 
-    /// <summary>Gets the error, or null. After an error, the results of tests have no meaning.</summary>
+    /// <summary>Gets the error, or null. After an error, the results of conditions have no meaning.</summary>
     public string? Error { get; private set; }
 
     public bool Fail(string error)

@@ -36,8 +36,8 @@ public abstract class FilterType<T> : FilterType
     internal virtual FilterType<T> Renamed(string goName) => throw new NotSupportedException($"{GoName} cannot have another name.");
 
     /// <summary>
-    /// Gets the batch test for the value at the end of a path that begins at this type. Returns null if there is none
-    /// (<see cref="Test.ToBatchTest"/>).
+    /// Gets the batch condition for the value at the end of a path that begins at this type. Returns null if there is none
+    /// (<see cref="Condition.ToBatchCondition"/>).
     /// </summary>
-    internal virtual BatchTest<T>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) => null;
+    internal virtual BatchCondition<T>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) => null;
 }

@@ -134,8 +134,8 @@ internal sealed class StructType<T>(string goName, FrozenDictionary<string, Memb
 
     internal override FilterType<T> Renamed(string goName) => new StructType<T>(goName, members);
 
-    internal override BatchTest<T>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        !parts.IsEmpty && members.TryGetValue(parts[0], out var member) ? member.ToBatchTest(parts[1..], test) : null;
+    internal override BatchCondition<T>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        !parts.IsEmpty && members.TryGetValue(parts[0], out var member) ? member.ToBatchCondition(parts[1..], condition) : null;
 
     internal override PathStep StepTo(string part) => members.TryGetValue(part, out var member) ? member : new NoMemberStep(part);
 }

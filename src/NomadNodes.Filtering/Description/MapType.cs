@@ -45,9 +45,10 @@ internal sealed class MapType<T>(FilterType<T> valueType)
     internal override PathStep StepTo(string part) => new KeyStep(this, valueType, part);
 
     /// <summary>Nomad: a missing key is not an error if it is the last part of the path.</summary>
-    internal override BatchTest<IReadOnlyDictionary<string, T>?>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        !parts.IsEmpty && valueType.ToBatchTest(parts[1..], test) is { } batchTest
-            ? new BatchEntry<T>(parts[0], parts.Length == 1 ? test.ResultIfMissing : BatchResult.Unsure, batchTest)
+    internal override BatchCondition<IReadOnlyDictionary<string, T>?>? ToBatchCondition(
+        ReadOnlySpan<string> parts, MatchCondition condition) =>
+        !parts.IsEmpty && valueType.ToBatchCondition(parts[1..], condition) is { } batchCondition
+            ? new BatchEntry<T>(parts[0], parts.Length == 1 ? condition.ResultIfMissing : BatchResult.Unsure, batchCondition)
             : null;
 
     private void VisitFrozen<TVisitor>(FrozenDictionary<string, T> entries, ref TVisitor visitor)

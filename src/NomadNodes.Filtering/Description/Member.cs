@@ -6,8 +6,10 @@ namespace NomadNodes.Filtering.Description;
 /// <summary>A field of a struct and the step to it.</summary>
 internal abstract class Member<TOwner> : PathStep
 {
-    /// <summary>Gets the batch test for the rest of the path, applied to the struct (<see cref="Test.ToBatchTest"/>).</summary>
-    public abstract BatchTest<TOwner>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test);
+    /// <summary>
+    /// Gets the batch condition for the rest of the path, applied to the struct (<see cref="Condition.ToBatchCondition"/>).
+    /// </summary>
+    public abstract BatchCondition<TOwner>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition);
 }
 
 internal sealed class Member<TOwner, TValue>(Func<TOwner, TValue> get, FilterType<TValue> type) : Member<TOwner>
@@ -21,8 +23,8 @@ internal sealed class Member<TOwner, TValue>(Func<TOwner, TValue> get, FilterTyp
         return true;
     }
 
-    public override BatchTest<TOwner>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        type.ToBatchTest(parts, test) is { } batchTest ? new BatchMember<TOwner, TValue>(get, batchTest) : null;
+    public override BatchCondition<TOwner>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        type.ToBatchCondition(parts, condition) is { } batchCondition ? new BatchMember<TOwner, TValue>(get, batchCondition) : null;
 
     // The value always has the type of the struct, and a cast with a check would double the time.
     private static TOwner Owner(object reference) =>

@@ -7,7 +7,8 @@ internal sealed class PointerType<T>(FilterType<T> target) : FilterType<T>(targe
 {
     internal override FilterValue Wrap(T value) => target.Wrap(value);
 
-    internal override BatchTest<T>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) => target.ToBatchTest(parts, test);
+    internal override BatchCondition<T>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        target.ToBatchCondition(parts, condition);
 
     internal override PathStep StepTo(string part) => target.StepTo(part);
 }
@@ -17,8 +18,8 @@ internal sealed class OptionalValueType<T>(FilterType<T> target) : FilterType<T?
 {
     internal override FilterValue Wrap(T? value) => value is { } present ? target.Wrap(present) : new FilterValue(this, null);
 
-    internal override BatchTest<T?>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        target.ToBatchTest(parts, test) is { } batchTest ? new BatchOptional<T>(batchTest) : null;
+    internal override BatchCondition<T?>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        target.ToBatchCondition(parts, condition) is { } batchCondition ? new BatchOptional<T>(batchCondition) : null;
 
     internal override PathStep StepTo(string part) => target.StepTo(part);
 }

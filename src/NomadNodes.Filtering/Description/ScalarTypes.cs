@@ -7,8 +7,8 @@ internal sealed class StringType() : FilterType<string>(ValueKind.String, "strin
 {
     internal override FilterValue Wrap(string value) => new(this, value);
 
-    internal override BatchTest<string>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        parts.IsEmpty && test.BatchTestOfText() is { } check ? new BatchValue<string>(check) : null;
+    internal override BatchCondition<string>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        parts.IsEmpty && condition.BatchConditionOfText() is { } check ? new BatchValue<string>(check) : null;
 }
 
 internal sealed class BoolType(string goName = "bool") : FilterType<bool>(ValueKind.Bool, "bool", goName)
@@ -17,8 +17,8 @@ internal sealed class BoolType(string goName = "bool") : FilterType<bool>(ValueK
 
     internal override FilterValue Wrap(bool value) => new(this, value ? 1UL : 0UL);
 
-    internal override BatchTest<bool>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        parts.IsEmpty && test.BatchTestOfBits(this) is { } check ? new BatchValue<bool>(check) : null;
+    internal override BatchCondition<bool>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        parts.IsEmpty && condition.BatchConditionOfBits(this) is { } check ? new BatchValue<bool>(check) : null;
 }
 
 internal sealed class IntegerType<T>(ValueKind kind, string kindName, string? goName = null)
@@ -29,14 +29,14 @@ internal sealed class IntegerType<T>(ValueKind kind, string kindName, string? go
 
     internal override FilterValue Wrap(T value) => new(this, ulong.CreateTruncating(value));
 
-    internal override BatchTest<T>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        parts.IsEmpty && test.BatchTestOfBits(this) is { } check ? new BatchValue<T>(check) : null;
+    internal override BatchCondition<T>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        parts.IsEmpty && condition.BatchConditionOfBits(this) is { } check ? new BatchValue<T>(check) : null;
 }
 
 internal sealed class FloatType() : FilterType<double>(ValueKind.Float, "float64", "float64")
 {
     internal override FilterValue Wrap(double value) => new(this, BitConverter.DoubleToUInt64Bits(value));
 
-    internal override BatchTest<double>? ToBatchTest(ReadOnlySpan<string> parts, MatchTest test) =>
-        parts.IsEmpty && test.BatchTestOfBits(this) is { } check ? new BatchValue<double>(check) : null;
+    internal override BatchCondition<double>? ToBatchCondition(ReadOnlySpan<string> parts, MatchCondition condition) =>
+        parts.IsEmpty && condition.BatchConditionOfBits(this) is { } check ? new BatchValue<double>(check) : null;
 }

@@ -3,11 +3,11 @@ using NomadNodes.Filtering.Description;
 namespace NomadNodes.Filtering.Compilation;
 
 /// <summary>The operators <c>contains</c> and <c>in</c>, for substrings, elements of lists and keys of maps.</summary>
-internal sealed class ContainsTest(CompiledPath path, bool negated, MatchValue wanted) : MatchTest(path, negated)
+internal sealed class ContainsCondition(CompiledPath path, bool negated, MatchValue wanted) : MatchCondition(path, negated)
 {
     private readonly byte[]? _wantedBytes = GoText.HasEscapedBytes(wanted.Text) ? GoText.Encode(wanted.Text) : null;
 
-    public override Func<string?, BatchResult> BatchTestOfText() => text => ResultOf(IsSubstring(text ?? ""));
+    public override Func<string?, BatchResult> BatchConditionOfText() => text => ResultOf(IsSubstring(text ?? ""));
 
     protected override bool Matches(in FilterValue value, ref Evaluation evaluation) => value.IsNil
         ? Reject(value, ref evaluation)

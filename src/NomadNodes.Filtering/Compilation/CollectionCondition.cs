@@ -4,8 +4,8 @@ using NomadNodes.Filtering.Tree;
 
 namespace NomadNodes.Filtering.Compilation;
 
-/// <summary>The operators <c>any</c> and <c>all</c>. They test the elements one after another until the result is known.</summary>
-internal sealed class CollectionTest(CompiledPath path, Collection source, int slot, Test body) : Test
+/// <summary>The operators <c>any</c> and <c>all</c>. They check the elements one after another until the result is known.</summary>
+internal sealed class CollectionCondition(CompiledPath path, Collection source, int slot, Condition body) : Condition
 {
     /// <summary>The result of an element that decides the result of the collection. Both are the same.</summary>
     private readonly bool _decider = source.Quantifier == Quantifier.Any;
@@ -65,12 +65,12 @@ internal sealed class CollectionTest(CompiledPath path, Collection source, int s
 
     private ref struct Visitor : IEntryVisitor
     {
-        private readonly CollectionTest _test;
+        private readonly CollectionCondition _condition;
         private readonly ref Evaluation _evaluation;
 
-        public Visitor(CollectionTest test, ref Evaluation evaluation)
+        public Visitor(CollectionCondition condition, ref Evaluation evaluation)
         {
-            _test = test;
+            _condition = condition;
             _evaluation = ref evaluation;
         }
 
@@ -81,7 +81,7 @@ internal sealed class CollectionTest(CompiledPath path, Collection source, int s
             var index = FilterTypes.String.Wrap(key);
 
             // With one name, it stands for the key of a map or the element of a list. For an interface, the type is known only now.
-            return Decided = _test.Decides(ref _evaluation, index, _test.HasOneName ? index : value);
+            return Decided = _condition.Decides(ref _evaluation, index, _condition.HasOneName ? index : value);
         }
     }
 

@@ -3,7 +3,7 @@ using NomadNodes.Filtering.Description;
 namespace NomadNodes.Filtering.Compilation;
 
 /// <summary>A comparison of a member with a value.</summary>
-internal abstract class MatchTest(CompiledPath path, bool negated) : Test
+internal abstract class MatchCondition(CompiledPath path, bool negated) : Condition
 {
     /// <summary>Gets the result for a key that the map does not have.</summary>
     public BatchResult ResultIfMissing => ResultOf(MatchesIfMissing);
@@ -20,14 +20,14 @@ internal abstract class MatchTest(CompiledPath path, bool negated) : Test
         _ => false,
     };
 
-    public sealed override BatchTest<T>? ToBatchTest<T>(FilterType<T> record) =>
-        path is RecordPath ? record.ToBatchTest(path.Selector.Parts.AsSpan(), this) : null;
+    public sealed override BatchCondition<T>? ToBatchCondition<T>(FilterType<T> record) =>
+        path is RecordPath ? record.ToBatchCondition(path.Selector.Parts.AsSpan(), this) : null;
 
-    /// <summary>Gets the test for strings, in which null stands for the empty string. Returns null if there is no such test.</summary>
-    public virtual Func<string?, BatchResult>? BatchTestOfText() => null;
+    /// <summary>Gets the condition for strings, in which null stands for the empty string. Returns null if there is none.</summary>
+    public virtual Func<string?, BatchResult>? BatchConditionOfText() => null;
 
-    /// <summary>Gets the test for numbers and booleans. Returns null if there is no such test.</summary>
-    public virtual Func<T, BatchResult>? BatchTestOfBits<T>(FilterType<T> type) => null;
+    /// <summary>Gets the condition for numbers and booleans. Returns null if there is no such condition.</summary>
+    public virtual Func<T, BatchResult>? BatchConditionOfBits<T>(FilterType<T> type) => null;
 
     protected abstract bool Matches(in FilterValue value, ref Evaluation evaluation);
 

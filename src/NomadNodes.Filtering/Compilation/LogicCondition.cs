@@ -3,10 +3,10 @@ using NomadNodes.Filtering.Tree;
 
 namespace NomadNodes.Filtering.Compilation;
 
-/// <summary>An operand of a <see cref="LogicTest"/>, and where to go on for each of its results.</summary>
+/// <summary>An operand of a <see cref="LogicCondition"/>, and where to go on for each of its results.</summary>
 /// <param name="IfTrue">The index of an earlier branch, <see cref="Yes"/> or <see cref="No"/>.</param>
 /// <param name="IfFalse">The same for the other result.</param>
-internal readonly record struct Branch(Test Test, int IfTrue, int IfFalse)
+internal readonly record struct Branch(Condition Condition, int IfTrue, int IfFalse)
 {
     public const int Yes = -1;
     public const int No = -2;
@@ -14,16 +14,16 @@ internal readonly record struct Branch(Test Test, int IfTrue, int IfFalse)
 
 /// <summary>
 /// The operators <c>and</c>, <c>or</c> and <c>not</c>, as a table of branches. They can be nested thousands of times, which would overflow
-/// the stack if each had a test that calls its operands. The evaluation begins with the last branch, which is the leftmost operand.
+/// the stack if each had a condition that calls its operands. The evaluation begins with the last branch, which is the leftmost operand.
 /// </summary>
-internal sealed class LogicTest(Branch[] branches) : Test
+internal sealed class LogicCondition(Branch[] branches) : Condition
 {
     /// <summary>Stands for the branch at which the operand to the right begins, until that branch exists.</summary>
     private const int NextOperand = int.MaxValue;
 
     /// <param name="expression">A chain or a negation.</param>
     /// <param name="compile">Compiles a comparison or a collection.</param>
-    public static LogicTest Create(Expression expression, Func<Expression, Test> compile)
+    public static LogicCondition Create(Expression expression, Func<Expression, Condition> compile)
     {
         var branches = new List<Branch>();
         var pending = new Stack<(Expression Operand, int IfTrue, int IfFalse)>([(expression, Branch.Yes, Branch.No)]);
@@ -52,7 +52,7 @@ internal sealed class LogicTest(Branch[] branches) : Test
             }
         }
 
-        return new LogicTest([.. branches]);
+        return new LogicCondition([.. branches]);
     }
 
     public override bool Evaluate(ref Evaluation evaluation)
@@ -61,15 +61,15 @@ internal sealed class LogicTest(Branch[] branches) : Test
         while (next >= 0 && evaluation.Error is null)
         {
             var branch = branches[next];
-            next = branch.Test.Evaluate(ref evaluation) ? branch.IfTrue : branch.IfFalse;
+            next = branch.Condition.Evaluate(ref evaluation) ? branch.IfTrue : branch.IfFalse;
         }
 
         return next == Branch.Yes;
     }
 
-    public override BatchTest<T>? ToBatchTest<T>(FilterType<T> record)
+    public override BatchCondition<T>? ToBatchCondition<T>(FilterType<T> record)
     {
-        var tests = Array.ConvertAll(branches, branch => branch.Test.ToBatchTest(record));
-        return tests[^1] is null ? null : new BatchLogic<T>(branches, tests);
+        var conditions = Array.ConvertAll(branches, branch => branch.Condition.ToBatchCondition(record));
+        return conditions[^1] is null ? null : new BatchLogic<T>(branches, conditions);
     }
 }

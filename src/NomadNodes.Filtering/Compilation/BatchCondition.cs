@@ -3,12 +3,12 @@ using System.Runtime.CompilerServices;
 namespace NomadNodes.Filtering.Compilation;
 
 /// <summary>
-/// A test for a batch of values. It is typed and has no state. Each part of a path is read for all values before the next part, so that the
-/// processor can load the memory of many records at the same time.
+/// A condition for a batch of values. It is typed and has no state. Each part of a path is read for all values before the next part, so
+/// that the processor can load the memory of many records at the same time.
 /// </summary>
-internal abstract class BatchTest<T>
+internal abstract class BatchCondition<T>
 {
-    /// <summary>Tests the values. The result is <see cref="BatchResult.Unsure"/> for values that can cause an error.</summary>
+    /// <summary>Checks the values. The result is <see cref="BatchResult.Unsure"/> for values that can cause an error.</summary>
     /// <param name="values">The values, at most <see cref="Batch.Size"/>.</param>
     /// <param name="results">Receives one result for each value.</param>
     public abstract void Run(ReadOnlySpan<T> values, Span<BatchResult> results);
@@ -21,10 +21,10 @@ internal abstract class BatchTest<T>
     }
 }
 
-/// <summary>The result of a batch test for one value.</summary>
+/// <summary>The result of a batch condition for one value.</summary>
 internal enum BatchResult : byte
 {
-    /// <summary>The normal test must decide, and reports errors.</summary>
+    /// <summary>The normal condition must decide, and reports errors.</summary>
     Unsure,
     No,
     Yes,

@@ -1,19 +1,19 @@
 namespace NomadNodes.Filtering.Compilation;
 
-/// <summary>The test of the value at the end of a path.</summary>
-internal sealed class BatchValue<T>(Func<T, BatchResult> test) : BatchTest<T>
+/// <summary>The condition of the value at the end of a path.</summary>
+internal sealed class BatchValue<T>(Func<T, BatchResult> condition) : BatchCondition<T>
 {
     public override void Run(ReadOnlySpan<T> values, Span<BatchResult> results)
     {
         for (var i = 0; i < values.Length; i++)
         {
-            results[i] = test(values[i]);
+            results[i] = condition(values[i]);
         }
     }
 }
 
-/// <summary>Tests a member of a struct. For a nil pointer, the result is unsure, because the normal test creates the error.</summary>
-internal sealed class BatchMember<TOwner, TValue>(Func<TOwner, TValue> get, BatchTest<TValue> next) : BatchTest<TOwner>
+/// <summary>Checks a member of a struct. For a nil pointer, the result is unsure, because the normal condition creates the error.</summary>
+internal sealed class BatchMember<TOwner, TValue>(Func<TOwner, TValue> get, BatchCondition<TValue> next) : BatchCondition<TOwner>
 {
     public override void Run(ReadOnlySpan<TOwner> values, Span<BatchResult> results)
     {
@@ -63,10 +63,11 @@ internal sealed class BatchMember<TOwner, TValue>(Func<TOwner, TValue> get, Batc
     }
 }
 
-/// <summary>Tests the value of a key in a map.</summary>
+/// <summary>Checks the value of a key in a map.</summary>
 /// <param name="missing">The result for a map that does not have the key.</param>
-/// <param name="next">The test of the value.</param>
-internal sealed class BatchEntry<T>(string key, BatchResult missing, BatchTest<T> next) : BatchTest<IReadOnlyDictionary<string, T>?>
+/// <param name="next">The condition of the value.</param>
+internal sealed class BatchEntry<T>(string key, BatchResult missing, BatchCondition<T> next)
+    : BatchCondition<IReadOnlyDictionary<string, T>?>
 {
     public override void Run(ReadOnlySpan<IReadOnlyDictionary<string, T>?> values, Span<BatchResult> results)
     {
@@ -85,8 +86,8 @@ internal sealed class BatchEntry<T>(string key, BatchResult missing, BatchTest<T
     }
 }
 
-/// <summary>Tests a pointer to a value type.</summary>
-internal sealed class BatchOptional<T>(BatchTest<T> next) : BatchTest<T?>
+/// <summary>Checks a pointer to a value type.</summary>
+internal sealed class BatchOptional<T>(BatchCondition<T> next) : BatchCondition<T?>
     where T : struct
 {
     public override void Run(ReadOnlySpan<T?> values, Span<BatchResult> results)

@@ -3,11 +3,11 @@ using NomadNodes.Filtering.Description;
 namespace NomadNodes.Filtering.Compilation;
 
 /// <summary>The operator <c>is empty</c>.</summary>
-internal sealed class IsEmptyTest(CompiledPath path, bool negated) : MatchTest(path, negated)
+internal sealed class IsEmptyCondition(CompiledPath path, bool negated) : MatchCondition(path, negated)
 {
     protected override bool MatchesIfMissing => true;
 
-    public override Func<string?, BatchResult> BatchTestOfText() => text => ResultOf(string.IsNullOrEmpty(text));
+    public override Func<string?, BatchResult> BatchConditionOfText() => text => ResultOf(string.IsNullOrEmpty(text));
 
     protected override bool Matches(in FilterValue value, ref Evaluation evaluation) => value.IsNil
         ? Reject(value, ref evaluation)
@@ -24,7 +24,7 @@ internal sealed class IsEmptyTest(CompiledPath path, bool negated) : MatchTest(p
 }
 
 /// <summary>The operator <c>is nil</c>.</summary>
-internal sealed class IsNilTest(CompiledPath path, bool negated) : MatchTest(path, negated)
+internal sealed class IsNilCondition(CompiledPath path, bool negated) : MatchCondition(path, negated)
 {
     protected override bool MatchesIfMissing => true;
 

@@ -8,7 +8,7 @@ using static NomadNodes.Filtering.Description.FilterTypes;
 namespace NomadNodes.Filtering.Tests.Compilation;
 
 /// <summary>Batch tests have the same results as the normal tests, and leave errors to them.</summary>
-public sealed class BatchTestTests
+public sealed class BatchConditionTests
 {
     private static readonly FilterType<Part> PartType = Struct<Part>("structs.Part", part => part
         .String("Name", p => p.Name)

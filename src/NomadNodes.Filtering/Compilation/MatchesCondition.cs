@@ -7,11 +7,12 @@ namespace NomadNodes.Filtering.Compilation;
 /// <summary>
 /// The operator <c>matches</c>. The pattern is compiled for the first value, because its errors are not reported earlier.
 /// </summary>
-internal sealed class MatchesTest(CompiledPath path, bool negated, string pattern, FilterDialect dialect) : MatchTest(path, negated)
+internal sealed class MatchesCondition(CompiledPath path, bool negated, string pattern, FilterDialect dialect)
+    : MatchCondition(path, negated)
 {
     private readonly Lazy<PatternResult> _pattern = new(() => Pattern.Compile(pattern, dialect));
 
-    public override Func<string?, BatchResult> BatchTestOfText() =>
+    public override Func<string?, BatchResult> BatchConditionOfText() =>
         text => _pattern.Value.Pattern?.IsMatch(text ?? "") is { } matches ? ResultOf(matches) : BatchResult.Unsure;
 
     protected override bool Matches(in FilterValue value, ref Evaluation evaluation) => value switch
