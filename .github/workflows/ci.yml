@@ -16,6 +16,10 @@ env:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [text, tests, program, packages]
     # This image has the other programs that .ci/run needs: Chromium, conda, curl, Git, jq, OpenSSL and Python.
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -30,18 +34,18 @@ jobs:
         with:
           node-version: 22
           package-manager-cache: false
-      - name: Install the oldest Go that the module supports. build/bubble-check.sh gets a new one
+      - name: Install the oldest Go that the module supports. The checks get a new one themselves
         uses: actions/setup-go@v6
         with:
           go-version: "1.19"
           cache: false
       - name: Install pytest, which the image lacks, and what builds and installs its plugin
         run: sudo build/tools.sh python3-pytest python3-pip python3-setuptools python3-venv python3-wheel
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.stage }}
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: test-results-linux
+          name: test-results-linux-${{ matrix.stage }}
           path: artifacts/test-results
           if-no-files-found: ignore
 

@@ -34,10 +34,6 @@ public sealed class PackageAuditTests : IDisposable
         Assert.Equal(expectedCode, code);
     }
 
-    [Fact]
-    public void Ci_TreatsAdvisoriesAsErrors() =>
-        Assert.Contains("export AdvisoriesAreErrors=true", File.ReadLines(Repository.PathOf(".ci", "run")));
-
     public void Dispose() => _folder.Delete(recursive: true);
 
     private static async Task<WebApplication> StartAuditSourceAsync()

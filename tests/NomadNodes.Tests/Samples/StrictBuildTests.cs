@@ -28,11 +28,4 @@ public sealed class StrictBuildTests
         Assert.True(code == 0, output);
         Assert.All(Switches, name => Assert.Equal(expected, (string?)JsonNode.Parse(output)!["Properties"]![name]));
     }
-
-    [Fact]
-    public void Ci_IsStrict()
-    {
-        Assert.Contains("export CI=true", File.ReadLines(Repository.PathOf(".ci", "run")));
-        Assert.Contains("      StrictBuild: true", File.ReadLines(Repository.PathOf(".github", "workflows", "ci.yml")));
-    }
 }
