@@ -39,17 +39,8 @@ updates:
       tools:
         update-types: [minor, patch]
 
-  - package-ecosystem: docker
-    directory: /
-    schedule:
-      interval: monthly
-    # The major version of the images follows the target framework.
-    ignore:
-      - dependency-name: "*"
-        update-types: ["version-update:semver-major"]
-
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /samples/github-actions]
     schedule:
       interval: monthly
     groups:
