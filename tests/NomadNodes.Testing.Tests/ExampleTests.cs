@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests;
 
@@ -20,13 +21,10 @@ public sealed partial class ExampleTests
     [InlineData("src/NomadNodes.Testing/README.md")]
     public void Page_HasTheExampleOfThisFile(string page)
     {
-        var source = LinesOf($"tests/NomadNodes.Testing.Tests/{nameof(ExampleTests)}.cs")
+        var source = File.ReadLines(Repository.PathOf("tests", "NomadNodes.Testing.Tests", $"{nameof(ExampleTests)}.cs"))
             .Select(line => line.Trim())
             .ToHashSet();
-        var example = LinesOf(page)
-            .SkipWhile(line => line != "```csharp")
-            .Skip(1)
-            .TakeWhile(line => line != "```")
+        var example = CodeBlock.AllOf(page, "csharp")[0].Lines
             .Where(line => !line.StartsWith("using NomadNodes", StringComparison.Ordinal))
             .ToList();
 
@@ -178,17 +176,6 @@ public sealed partial class ExampleTests
         using var response = await http.PutAsync($"/v1/node/{node.ID}/purge", null);
 
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
-    }
-
-    private static string[] LinesOf(string file)
-    {
-        var folder = new DirectoryInfo(AppContext.BaseDirectory);
-        while (!File.Exists(Path.Combine(folder.FullName, "NomadNodes.sln")))
-        {
-            folder = folder.Parent!;
-        }
-
-        return File.ReadAllLines(Path.Combine(folder.FullName, file));
     }
 
     // Line breaks, indexes, times and IDs.

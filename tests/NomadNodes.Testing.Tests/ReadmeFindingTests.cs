@@ -22,12 +22,10 @@ public sealed class ReadmeFindingTests
         await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
 
         var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync());
-        var shown = File.ReadLines(Repository.PathOf("README.md"))
-            .SkipWhile(line => line != "```csharp")
-            .SkipWhile(line => line != "```text")
-            .Skip(1)
-            .TakeWhile(line => line != "```")
-            .ToList();
+        var shown = CodeBlock.AllOf("README.md")
+            .SkipWhile(block => block.Language != "csharp")
+            .First(block => block.Language == "text")
+            .Lines;
         Assert.NotEmpty(shown);
         // The README breaks the line, and … stands for any text.
         Assert.Matches(Regex.Escape(string.Join(' ', shown)).Replace("…", ".*", StringComparison.Ordinal), failure.Message);

@@ -1,5 +1,4 @@
 using System.Net.Http.Json;
-using System.Text.RegularExpressions;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Records;
 using NomadNodes.Tests.Support;
@@ -10,7 +9,7 @@ namespace NomadNodes.Testing.Tests.FalsePasses;
 /// Runs the C# calls of docs/false-passes.md. Each must pass with a correct service, and catch a bug that an ordinary test misses.
 /// </summary>
 [Trait("Suite", "Full")]
-public sealed partial class FalsePassTests
+public sealed class FalsePassTests
 {
     // This node is on the last page of a list.
     private const string OldId = "ffffffff-0000-4000-8000-000000000000";
@@ -27,8 +26,8 @@ public sealed partial class FalsePassTests
         var source = File.ReadLines(Repository.PathOf("tests", "NomadNodes.Testing.Tests", "FalsePasses", $"{nameof(FalsePassTests)}.cs"))
             .Select(line => line.Trim())
             .ToHashSet();
-        var lines = CSharpBlock().Matches(File.ReadAllText(Repository.PathOf("docs", "false-passes.md")))
-            .SelectMany(block => block.Groups[1].Value.Split('\n'))
+        var lines = CodeBlock.AllOf("docs/false-passes.md", "csharp")
+            .SelectMany(block => block.Lines)
             .Select(line => line.Split("//")[0].Trim())
             .ToList();
 
@@ -249,7 +248,4 @@ public sealed partial class FalsePassTests
             await nomad.GetStringAsync(Path);
         }
     }
-
-    [GeneratedRegex(@"(?ms)^```csharp\r?\n(.*?)^```")]
-    private static partial Regex CSharpBlock();
 }

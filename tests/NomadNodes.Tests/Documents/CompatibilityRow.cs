@@ -26,11 +26,9 @@ internal sealed record CompatibilityRow(IReadOnlyList<string> Methods, string Pa
         from path in cells[1].Split(", ")
         select new CompatibilityRow(cells[0].Split(", "), path, null, cells[2]);
 
-    private static IEnumerable<CompatibilityRow> WithoutNotes() => File.ReadLines(Repository.PathOf("docs", Page))
-        .SkipWhile(line => line != "### Other endpoints as on a real server")
-        .SkipWhile(line => line != "```text")
-        .Skip(1)
-        .TakeWhile(line => line != "```")
+    private static IEnumerable<CompatibilityRow> WithoutNotes() => CodeBlock.AllOf($"docs/{Page}")
+        .Single(block => block.Section == "Other endpoints as on a real server")
+        .Lines
         .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         .Select(words => new CompatibilityRow(words[..^1], words[^1], null, "yes"));
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Commands;
@@ -7,7 +6,7 @@ namespace NomadNodes.Tests.Documents.Commands;
 /// <param name="Name">As in <c>docs/find-nodes.md</c>.</param>
 /// <param name="ServerArguments">The settings behind its first <c>dotnet run</c>.</param>
 /// <param name="Blocks">Its blocks marked <c>bash</c>, in order.</param>
-internal sealed partial record CommandPage(string Name, string ServerArguments, IReadOnlyList<CommandBlock> Blocks)
+internal sealed record CommandPage(string Name, string ServerArguments, IReadOnlyList<CommandBlock> Blocks)
 {
     internal const string StartsServer = "dotnet run --project src/NomadNodes.Agent -c Release";
 
@@ -17,9 +16,9 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
                 Directory.GetFiles(Repository.PathOf("docs"), "*.md")
                     .Select(file => $"docs/{Path.GetFileName(file)}")
                     .Order(StringComparer.Ordinal))
-            .Select(name => Parse(name, File.ReadAllText(Repository.PathOf(name)).ReplaceLineEndings("\n")))];
+            .Select(name => Parse(name, File.ReadAllText(Repository.PathOf(name))))];
 
-    /// <summary>Gets the files that a reader saves. A block after the words "as `FILE`:" is that file.</summary>
+    /// <summary>Gets the files that a reader saves. A block after the words "`FILE`:" is that file.</summary>
     internal required IReadOnlyDictionary<string, string> Files { get; init; }
 
     /// <summary>
@@ -41,21 +40,21 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
     {
         var blocks = new List<CommandBlock>();
         var files = new Dictionary<string, string>();
-        var firstOfSection = 0;
-        foreach (Match match in FenceOrHeading().Matches(text))
+        var (lastSection, firstOfSection) = ("", 0);
+        foreach (var (section, language, mark, file, content) in CodeBlock.Parse(text))
         {
-            var content = match.Groups["content"].Value;
-            if (match.Groups["heading"].Success)
+            if (section != lastSection)
             {
-                firstOfSection = blocks.Count;
+                (lastSection, firstOfSection) = (section, blocks.Count);
             }
-            else if (match.Groups["language"].Value == "bash")
+
+            if (language == "bash")
             {
-                blocks.Add(new CommandBlock(content, match.Groups["mark"].Value == "background"));
+                blocks.Add(new CommandBlock(content, mark == "background"));
             }
-            else if (match.Groups["file"].Success)
+            else if (file is not null)
             {
-                files[match.Groups["file"].Value] = content;
+                files[file] = content;
             }
             else if (blocks.FindLastIndex(block => block.Output is null && (block.IsBackground || block == blocks[^1]))
                 is var index && index >= firstOfSection)
@@ -68,7 +67,4 @@ internal sealed partial record CommandPage(string Name, string ServerArguments, 
         var start = blocks.FirstOrDefault(block => block.Text.Contains(StartsServer, StringComparison.Ordinal))?.Text ?? "";
         return new CommandPage(name, start.Split(" -- ", 2).ElementAtOrDefault(1)?.Trim() ?? "", blocks) { Files = files };
     }
-
-    [GeneratedRegex(@"(?ms)^(?<heading>#+) |(as `(?<file>[\w./]+)`:\n\n)?^```(?<language>[a-z]+) ?(?<mark>[a-z]*)\n(?<content>.*?)^```$")]
-    private static partial Regex FenceOrHeading();
 }

@@ -8,7 +8,7 @@ public sealed class AspirePageTests
     [Fact]
     public void Examples_AreInTheSample()
     {
-        var examples = ReadWithoutIndentation("docs/aspire.md").Split("```csharp\n")[1..].Select(rest => rest.Split("\n```")[0]);
+        var examples = CodeBlock.AllOf("docs/aspire.md", "csharp").Select(block => WithoutIndentation(block.Lines));
         var appHost = ReadWithoutIndentation("samples/DrainService.AppHost/Program.cs");
         var test = ReadWithoutIndentation("samples/DrainService.AppHost.Tests/MaintenanceTests.cs");
 
@@ -18,6 +18,7 @@ public sealed class AspirePageTests
             example => Assert.Contains(example, test, StringComparison.Ordinal));
     }
 
-    private static string ReadWithoutIndentation(string file) =>
-        string.Join('\n', File.ReadLines(Repository.PathOf(file)).Select(line => line.TrimStart()));
+    private static string ReadWithoutIndentation(string file) => WithoutIndentation(File.ReadLines(Repository.PathOf(file)));
+
+    private static string WithoutIndentation(IEnumerable<string> lines) => string.Join('\n', lines.Select(line => line.TrimStart()));
 }

@@ -7,17 +7,17 @@ namespace NomadNodes.Tests.Documents.Guides;
 /// Reads a guide as its reader follows it. A block after the words "`FILE`:" is that file, or a change to it if it is marked <c>diff</c>.
 /// A block marked <c>text</c> is the failure of the command before it, and one marked <c>output</c> is what it prints when it passes.
 /// </summary>
-internal static partial class Guide
+internal static class Guide
 {
     /// <summary>Gets the blocks marked <c>bash</c> that follow the first file. Those before it install NomadNodes.</summary>
     public static List<GuideRun> RunsOf(string page)
     {
         Dictionary<string, string> files = [];
         List<GuideRun> runs = [];
-        foreach (Match block in Block().Matches(File.ReadAllText(Repository.PathOf("docs", page)).ReplaceLineEndings("\n")))
+        foreach (var block in CodeBlock.AllOf($"docs/{page}"))
         {
-            var (file, content) = (block.Groups["file"].Value, block.Groups["content"].Value);
-            switch (block.Groups["language"].Value)
+            var (file, content) = (block.File ?? "", block.Text);
+            switch (block.Language)
             {
                 case "bash" when files.Count > 0:
                     runs.Add(new GuideRun(content.Trim(), new Dictionary<string, string>(files)));
@@ -46,9 +46,6 @@ internal static partial class Guide
 
     private static string LinesOf(string diff, char marker) =>
         string.Join('\n', diff.Split('\n').Where(line => line.StartsWith(marker)).Select(line => line[1..]));
-
-    [GeneratedRegex(@"(?ms)(`(?<file>[\w./]+)`:\n\n)?^```(?<language>[a-z]+)\n(?<content>.*?)^```$")]
-    private static partial Regex Block();
 }
 
 /// <summary>A command of a guide that runs tests, and the reader's files at that point.</summary>

@@ -55,7 +55,7 @@ public sealed class OtherLanguagesTests
     public async Task PythonTestsOfTheReadmeFiles_Pass()
     {
         using var directory = new AgentDirectory();
-        var examples = Readmes.Select(page => File.ReadAllText(Repository.PathOf(page)).Split("```python")[1].Split("```")[0]);
+        var examples = Readmes.Select(page => CodeBlock.AllOf(page, "python")[0].Text);
         await File.WriteAllTextAsync(Path.Combine(directory.Path, "test_readme.py"), string.Concat(examples));
 
         var (code, output) = await RunAsync(directory, "pytest -p pytest_nomadnodes");

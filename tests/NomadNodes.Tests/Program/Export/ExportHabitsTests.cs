@@ -94,8 +94,7 @@ public sealed class ExportHabitsTests : ServerTest
     [Fact]
     public async Task TokenWithTheDocumentedPolicy_ExportsEverything()
     {
-        var manual = await File.ReadAllTextAsync(Repository.PathOf("docs", "commands.md"));
-        var rules = manual.Split("## nomadnodes export")[1].Split("```hcl")[1].Split("```")[0];
+        var rules = CodeBlock.AllOf("docs/commands.md", "hcl").Single(block => block.Section == "nomadnodes export").Text;
         await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
         await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
             {
