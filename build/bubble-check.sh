@@ -7,26 +7,12 @@ set -euo pipefail
 PATH=$(cd "$(dirname "$1")" && pwd):$PATH
 shift
 cd "$(dirname "$0")/.."
+source build/common.sh
 unset GOROOT NOMAD_ADDR NOMAD_EMULATOR_ADDR
 # The Go of conda-forge names a C compiler that need not be installed. For -race, set CGO_ENABLED=1 and CC.
 export GOTOOLCHAIN=local GOPROXY=off CGO_ENABLED=${CGO_ENABLED:-0}
 
-is_new() {
-    [[ $("$1" version 2>/dev/null) =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 25 ]
-}
-
-if ! is_new go; then
-    if ! is_new artifacts/go/bin/go; then
-        installer=$(command -v micromamba || command -v conda) ||
-            { echo "bubbles: install micromamba or conda, or else Go 1.25 or later" >&2; exit 1; }
-        rm -rf artifacts/go
-        "$installer" create -q -y -p "$PWD/artifacts/go" -c conda-forge --override-channels go-nocgo=1.25 >/dev/null
-    fi
-    PATH=$PWD/artifacts/go/bin:$PATH
-fi
-
-unformatted=$(gofmt -l fixtures/go samples/go tests/go bench/poller)
-[ -z "$unformatted" ] || { echo "bubbles: run gofmt -w on: $unformatted" >&2; exit 1; }
+use_new_go
 go -C fixtures/go vet ./...
 go -C bench/poller vet ./...
 
@@ -41,8 +27,7 @@ for module in tests/go samples/go/watcher; do
     fi
     passed=$(grep -c '^ *--- PASS' "$log") || true
     if grep '^ *--- SKIP' "$log" >&2 || [ "$passed" -eq 0 ]; then
-        echo "bubbles: tests of $module were skipped" >&2
-        exit 1
+        fail "tests of $module were skipped"
     fi
     echo "bubbles: $passed tests of $module pass with $(go env GOVERSION)"
 done

@@ -24,7 +24,7 @@ shellcheck "${shell[@]}"
 actionlint .github/workflows/*.yml samples/github-actions/*.yml
 
 use_new_go
-unformatted=$(gofmt -l fixtures samples tests)
+unformatted=$(gofmt -l bench fixtures samples tests)
 [ -z "$unformatted" ] || fail "run gofmt -w on: $unformatted"
 
 mapfile -t javascript < <(files '*.js' && files '*.mjs')
