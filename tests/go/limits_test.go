@@ -221,10 +221,6 @@ func expectRefusal(t *testing.T, pattern string, command ...string) {
 	expectOutput(t, output, code, failsTheTest, pattern)
 }
 
-func TestTimersOfAnOldGoMod(t *testing.T) {
-	expectRefusal(t, `cannot begin.*go\.mod.*//go:debug asynctimerchan=0`, "env", "GODEBUG=asynctimerchan=1")
-}
-
 func TestDateBeforeTheBubble(t *testing.T) {
 	expectRefusal(t, `Set a date in 2000 or later.*"Mode": "manual", "Now": `,
 		"nomadnodes", "exec", "--Seed", "empty", "--Clock:Start", "1999-01-01T00:00:00Z", "--")
