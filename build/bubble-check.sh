@@ -18,7 +18,7 @@ go -C bench/poller vet ./...
 
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-for module in tests/go samples/go/watcher; do
+for module in tests/fixtures/go samples/go/watcher; do
     go -C "$module" vet ./...
     # Most tests wait for a child process. They share the server of exec.
     if ! (cd "$module" && nomadnodes exec --Seed empty --Log:Level off -- go test -count=1 -v -parallel 16 "$@") >"$log" 2>&1; then

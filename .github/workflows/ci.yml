@@ -71,7 +71,7 @@ jobs:
           go-version: stable
           cache: false
       - run: go vet ./...
-        working-directory: tests/go
+        working-directory: tests/fixtures/go
       - run: dotnet test NomadNodes.sln -c Release --logger trx --results-directory artifacts/test-results
       - if: failure()
         uses: actions/upload-artifact@v6

@@ -1,6 +1,5 @@
 using NomadNodes.Model;
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.OpenApi;
@@ -16,7 +15,7 @@ public sealed class GeneratedClientTests : IDisposable
 
     public void Dispose() => _project.Delete(recursive: true);
 
-    [FullSuiteFact]
+    [Fact]
     public async Task DefaultClient_CallsEachEndpointOfNodesAndPools_InEachVersion()
     {
         var tools = Repository.PathOf("tests", "clients", "generated", ".config", "dotnet-tools.json");
@@ -43,7 +42,7 @@ public sealed class GeneratedClientTests : IDisposable
     private async Task<string> DotnetAsync(params string[] arguments)
     {
         var (code, output) =
-            await SampleRun.RunAsync(SampleRun.TestRunnerLimit, _project.FullName, [], [TestedProgram.Dotnet, .. arguments]);
+            await Command.RunAsync(Command.TestRunnerLimit, _project.FullName, [], [TestedProgram.Dotnet, .. arguments]);
         Assert.True(code == 0, $"dotnet {string.Join(' ', arguments)}:\n{output}");
         return output;
     }

@@ -1,4 +1,3 @@
-using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
@@ -62,8 +61,8 @@ web +g +4 +0 +4 ", errors);
     {
         using var directory = new AgentDirectory();
 
-        var (code, output) = await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit,
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit,
             directory.Path,
             UserEnvironment.WithProgram(),
             "sh",

@@ -21,7 +21,7 @@ public sealed class ComposeSampleTests
         Assert.Empty(errors);
         await using var server = await TestServer.StartAsync(test => settings with { Http = test.Http, Log = test.Log });
 
-        var (code, output) = await SampleRun.RunAsync(
+        var (code, output) = await Command.RunAsync(
             Folder,
             new Dictionary<string, string> { ["NOMAD_ADDR"] = server.Address.ToString().TrimEnd('/') },
             "./check.sh");

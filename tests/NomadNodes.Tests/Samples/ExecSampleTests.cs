@@ -18,7 +18,7 @@ public sealed class ExecSampleTests
     {
         using var directory = new AgentDirectory();
 
-        var (code, output) = await SampleRun.RunAsync(
+        var (code, output) = await Command.RunAsync(
             Repository.PathOf("samples", sample), [], [.. directory.Program, "exec", "--strict", "--", .. command]);
 
         Assert.True(code == 0, output);

@@ -26,8 +26,8 @@ public sealed class ScriptSampleTests
     {
         await using var server = await TestServer.StartAsync();
 
-        var (code, output) = await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit,
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit,
             Repository.PathOf("samples", folder),
             new Dictionary<string, string> { ["NOMAD_ADDR"] = server.Address.ToString().TrimEnd('/') },
             [.. CommandOf(folder), .. options]);

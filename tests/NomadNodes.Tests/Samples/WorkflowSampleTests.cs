@@ -78,7 +78,7 @@ public sealed class WorkflowSampleTests : IDisposable
             ["NOMAD_ADDR"] = OnTestPort("http://127.0.0.1:4646"),
             ["RUNNER_TEMP"] = _temp.FullName,
         };
-        var (code, output) = await SampleRun.RunAsync(
+        var (code, output) = await Command.RunAsync(
             _workspace.FullName, environment, "bash", "-e", "-o", "pipefail", "-c", OnTestPort(Steps[step]));
         return (step, code, output);
     }

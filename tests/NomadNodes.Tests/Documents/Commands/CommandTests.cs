@@ -1,7 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Configuration;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Commands;
@@ -63,7 +62,7 @@ public sealed class CommandTests : IDisposable
 
             // The reader's terminal keeps exported variables from one block to the next.
             script = $"touch exported; . ./exported\n{script}\nexport -p > exported";
-            var (code, output) = await SampleRun.RunAsync(_folder.FullName, [], "bash", "-e", "-o", "pipefail", "-c", script);
+            var (code, output) = await Command.RunAsync(_folder.FullName, [], "bash", "-e", "-o", "pipefail", "-c", script);
             output = output.Replace($":{port}", ":4646", StringComparison.Ordinal);
             Assert.True(code == 0, $"{block.Text}ended with exit code {code}:\n{output}");
             Assert.True(block.Output is null || block.Shows(output), $"{block.Text}printed\n{output}\ninstead of\n{block.Output}");

@@ -1,6 +1,5 @@
 using NomadNodes.Tests.Documents.Commands;
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
@@ -115,6 +114,6 @@ public sealed class OtherLanguagesTests
         }
 
         var command = words[0] == "nomadnodes" ? [.. directory.Program, .. words[1..]] : words;
-        return SampleRun.RunAsync(SampleRun.TestRunnerLimit, directory.Path, environment, command);
+        return Command.RunAsync(Command.TestRunnerLimit, directory.Path, environment, command);
     }
 }

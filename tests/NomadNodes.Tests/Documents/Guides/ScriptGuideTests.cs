@@ -1,5 +1,4 @@
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Samples;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
@@ -71,8 +70,8 @@ public sealed class ScriptGuideTests : IDisposable
             await File.WriteAllTextAsync(Path.Combine(_directory.Path, name), content);
         }
 
-        var (code, output) = await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", run.Command);
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", run.Command);
 
         run.ShouldHaveEnded(code == 0, output);
     }

@@ -1,5 +1,5 @@
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Samples;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
@@ -21,8 +21,8 @@ internal sealed class Terminal : IDisposable
     /// <summary>Runs commands that must succeed, and returns their output.</summary>
     public async Task<string> RunAsync(string commands)
     {
-        var (code, output) = await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit, Directory.Path, Directory.Environment, "sh", "-ec", commands);
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit, Directory.Path, Directory.Environment, "sh", "-ec", commands);
         Assert.True(code == 0, $"{commands} exited with code {code}:\n{output}");
         return output;
     }

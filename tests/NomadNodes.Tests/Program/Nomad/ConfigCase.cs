@@ -22,7 +22,7 @@ internal sealed record ConfigCase
 
     /// <summary>All cases, as <c>subject/name</c>.</summary>
     public static IReadOnlyDictionary<string, ConfigCase> All { get; } = Directory
-        .EnumerateFiles(Path.Combine(Repository.Root, "tests/NomadNodes.Tests/Agent/Nomad/cases"), "*.json")
+        .EnumerateFiles(Path.Combine(Repository.Root, "tests/NomadNodes.Tests/Program/Nomad/cases"), "*.json")
         .SelectMany(path =>
             JsonSerializer.Deserialize<Subject>(File.ReadAllText(path), Options)!
                 .Cases.Select(one => (Subject: Path.GetFileNameWithoutExtension(path), Case: one)))

@@ -1,6 +1,6 @@
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>The tests in tests/fixtures/testdata. Some fail on purpose, so they run only in a copy, beside a fixture.</summary>
 internal static class TestData

@@ -1,6 +1,6 @@
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>Runs fixtures/python/tests. build/plugin-check.sh also runs those that need other packages.</summary>
 [Trait("Suite", "Full")]
@@ -9,8 +9,8 @@ public sealed class PythonPluginTests
     [ToolsFact("pytest")]
     public async Task TestsOfThePlugin_Pass()
     {
-        var (code, output) = await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit,
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit,
             Repository.PathOf("fixtures", "python"),
             UserEnvironment.WithProgram(),
             "pytest",

@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>What build/renew-fixtures.sh writes is up to date. build/fixtures-check.py installs the packages.</summary>
 public sealed class FixturePackageTests

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 [Trait("Suite", "Full")]
 public sealed class PythonFixtureTests : LanguageFixtureTests
@@ -116,7 +116,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
         await WriteAsync("config.py", "import os\nADDRESS = os.environ['NOMAD_ADDR']");
         TestData.CopyTo(Folder, "python/early");
 
-        var (_, output) = await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, "pytest", "-v");
+        var (_, output) = await Command.RunAsync(Command.TestRunnerLimit, Folder, environment, "pytest", "-v");
 
         Assert.True(output.Contains("8 failed, 2 passed, 1 error", StringComparison.Ordinal), output);
         Assert.Contains("test_ordinary PASSED", output, StringComparison.Ordinal);
@@ -156,6 +156,6 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     }
 
     private Task<(int Code, string Output)> RunPluginAsync(Dictionary<string, string> environment, params string[] prefix) =>
-        SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, "pytest", "-p", "pytest_nomadnodes", "-v", "--tb=short"]);
+        Command.RunAsync(
+            Command.TestRunnerLimit, Folder, environment, [.. prefix, "pytest", "-p", "pytest_nomadnodes", "-v", "--tb=short"]);
 }

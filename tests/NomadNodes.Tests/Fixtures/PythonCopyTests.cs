@@ -1,13 +1,13 @@
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 public sealed class PythonCopyTests
 {
     [ToolsFact("python3")]
     public async Task Copy_HasTheModulesOfThePackage()
     {
-        var (code, output) = await SampleRun.RunAsync(Repository.Root, [], "python3", "build/join-python.py");
+        var (code, output) = await Command.RunAsync(Repository.Root, [], "python3", "build/join-python.py");
 
         Assert.True(code == 0, output);
         Assert.True(

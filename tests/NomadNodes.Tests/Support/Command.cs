@@ -1,10 +1,9 @@
 using System.Diagnostics;
-using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Support;
 
-/// <summary>Runs a program of a sample as its user would.</summary>
-internal static class SampleRun
+/// <summary>Runs a program as its user would.</summary>
+internal static class Command
 {
     /// <summary>
     /// The limit for a test runner or a sweep. The first run of Go compiles its standard library, and on a busy machine, a sweep can take

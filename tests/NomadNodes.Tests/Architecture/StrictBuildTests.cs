@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Architecture;
 
 /// <summary>Our CI runs the analyzers and fails on a warning. The builds of users do neither.</summary>
 [Trait("Suite", "Full")]
@@ -17,7 +17,7 @@ public sealed class StrictBuildTests
     [InlineData("", "true", false, "true")]
     public async Task Build_IsStrict_InOurCiOrOnRequest(string ci, string strictBuild, bool startsInRepository, string expected)
     {
-        var (code, output) = await SampleRun.RunAsync(
+        var (code, output) = await Command.RunAsync(
             startsInRepository ? Repository.Root : Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Repository.Root))!,
             new Dictionary<string, string> { ["CI"] = ci, ["StrictBuild"] = strictBuild },
             "dotnet",

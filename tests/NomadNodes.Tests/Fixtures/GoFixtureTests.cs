@@ -1,6 +1,6 @@
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 [Trait("Suite", "Full")]
 public sealed class GoFixtureTests : LanguageFixtureTests
@@ -46,7 +46,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         await CopyFixtureAsync("nomadtest");
         TestData.CopyTo(Folder, "go/early");
 
-        var (code, output) = await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, GoTest);
+        var (code, output) = await Command.RunAsync(Command.TestRunnerLimit, Folder, environment, GoTest);
 
         Assert.Equal(1, code);
         Assert.Matches("token '': .*use-the-address-of-nomadtest", output);
@@ -57,7 +57,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
         await WriteAsync("go.mod", "module nomadtest\n\ngo 1.19\n");
         await CopyFixtureAsync(".");
         TestData.CopyTo(Folder, "go/fixture");
-        return await SampleRun.RunAsync(SampleRun.TestRunnerLimit, Folder, environment, [.. prefix, .. GoTest]);
+        return await Command.RunAsync(Command.TestRunnerLimit, Folder, environment, [.. prefix, .. GoTest]);
     }
 
     protected override void AssertVerdicts(string output)

@@ -1,8 +1,7 @@
 using System.Runtime.InteropServices;
 using NomadNodes.Tests.Processes;
-using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Support;
 
 /// <summary>The variables of a user's shell, in which Python finds the pytest plugin.</summary>
 internal static class UserEnvironment

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>What build/join-go.sh writes is up to date.</summary>
 public sealed partial class GoCopyTests

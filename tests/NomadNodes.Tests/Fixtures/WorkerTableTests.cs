@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>
 /// Sweeps right and wrong workers in Python and Go, with the options that the guide advises. Each worker must start exactly one backup.
@@ -53,7 +53,7 @@ public sealed class WorkerTableTests
     }
 
     private static Task<(int Code, string Output)> RunAsync(AgentDirectory directory, params string[] command) =>
-        SampleRun.RunAsync(SampleRun.TestRunnerLimit, directory.Path, UserEnvironment.WithProgram(), command);
+        Command.RunAsync(Command.TestRunnerLimit, directory.Path, UserEnvironment.WithProgram(), command);
 
     private sealed record Row(string Style, string Swept, string Failed);
 }

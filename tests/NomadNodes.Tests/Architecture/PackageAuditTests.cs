@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Architecture;
 
 /// <summary>Restores a project with our build settings. Its only package has an advisory in a local audit source.</summary>
 [Trait("Suite", "Full")]
@@ -28,7 +28,7 @@ public sealed class PackageAuditTests : IDisposable
             ["NUGET_HTTP_CACHE_PATH"] = PathOf("cache"),
         };
 
-        var (code, output) = await SampleRun.RunAsync(_folder.FullName, environment, "dotnet", "restore", "--disable-build-servers");
+        var (code, output) = await Command.RunAsync(_folder.FullName, environment, "dotnet", "restore", "--disable-build-servers");
 
         Assert.Contains(expected, output, StringComparison.Ordinal);
         Assert.Equal(expectedCode, code);

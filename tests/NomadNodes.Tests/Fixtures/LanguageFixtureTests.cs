@@ -8,7 +8,7 @@ using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>What the fixtures for Python and Go promise. Each language has the same tests, of which some must fail.</summary>
 public abstract class LanguageFixtureTests : IDisposable
@@ -140,7 +140,7 @@ public abstract class LanguageFixtureTests : IDisposable
     protected async Task RunWithAnOldProgramAsync()
     {
         await WriteAsync("old/nomadnodes", "#!/bin/sh\necho 'Nomad v2.0.6-dev'\necho 'NomadNodes v0.1.0'\n");
-        await SampleRun.RunAsync(Folder, [], "chmod", "+x", "old/nomadnodes");
+        await Command.RunAsync(Folder, [], "chmod", "+x", "old/nomadnodes");
         var environment = UserEnvironment.WithoutProgram();
         environment["PATH"] = Path.Combine(Folder, "old") + Path.PathSeparator + environment["PATH"];
 

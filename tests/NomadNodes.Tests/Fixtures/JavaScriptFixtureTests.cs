@@ -1,7 +1,7 @@
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
-namespace NomadNodes.Tests.Samples;
+namespace NomadNodes.Tests.Fixtures;
 
 [Trait("Suite", "Full")]
 public sealed class JavaScriptFixtureTests
@@ -37,7 +37,7 @@ public sealed class JavaScriptFixtureTests
         using var directory = new AgentDirectory();
         File.Copy(Repository.PathOf("samples", "javascript", "nomad.mjs"), Path.Combine(directory.Path, "nomad.mjs"));
         TestData.CopyTo(directory.Path, "javascript");
-        return await SampleRun.RunAsync(
-            SampleRun.TestRunnerLimit, directory.Path, [], [.. directory.Program, "exec", "--", "node", test]);
+        return await Command.RunAsync(
+            Command.TestRunnerLimit, directory.Path, [], [.. directory.Program, "exec", "--", "node", test]);
     }
 }
