@@ -14,7 +14,8 @@ internal sealed class JournalBody
 
     private JournalBody(ReadOnlyMemory<byte> bytes, bool isCut)
     {
-        _bytes = SecretBody.Redact(bytes, isCut);
+        // The request's buffer can have twice the size of its body, and the journal counts only the body.
+        _bytes = SecretBody.Redact(bytes, isCut).ToArray();
         IsCut = isCut;
     }
 
@@ -27,10 +28,7 @@ internal sealed class JournalBody
 
     public string Text => Encoding.UTF8.GetString(_bytes.Span);
 
-    /// <summary>Creates the body.</summary>
-    /// <param name="body">The bytes, which must not change afterwards. They are copied only if there are too many.</param>
-    public static JournalBody Of(ReadOnlyMemory<byte> body) =>
-        body.Length <= Limit ? new JournalBody(body, false) : new JournalBody(body[..Limit].ToArray(), true);
+    public static JournalBody Of(ReadOnlyMemory<byte> body) => new(body[..Math.Min(body.Length, Limit)], isCut: body.Length > Limit);
 
     public BodyValue Find(JsonPointer pointer)
     {

@@ -69,8 +69,7 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     /// <summary>Gets the duration, or null until the response has ended.</summary>
     public TimeSpan? Duration => Interlocked.Read(ref _duration) is >= 0 and var ticks ? TimeSpan.FromTicks(ticks) : null;
 
-    /// <summary>Stores the body.</summary>
-    /// <param name="body">The body, which must not change afterwards.</param>
+    /// <summary>Stores a copy of the body.</summary>
     public void Take(ReadOnlyMemory<byte> body)
     {
         var stored = _body = JournalBody.Of(body);

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.InteropServices;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Http;
@@ -41,6 +42,14 @@ public sealed class JournalSizeTests
         Add(journal, 2_000, size: 100);
 
         Assert.Equal(0, journal.Read(new JournalQuery()).Dropped);
+    }
+
+    [Fact]
+    public void Body_KeepsNoMoreMemoryThanTheJournalCounts()
+    {
+        Assert.True(MemoryMarshal.TryGetArray(JournalBody.Of(Body.AsMemory(0, 100)).Bytes, out var kept));
+
+        Assert.Equal(100, kept.Array!.Length);
     }
 
     private static List<JournalEntry> Add(RequestJournal journal, int count, int size)
