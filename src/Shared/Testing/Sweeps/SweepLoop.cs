@@ -110,13 +110,13 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     private async Task<(RunOrder Order, SweepOutcome Outcome)> ExcuseAsync(
         RunOrder order, SweepOutcome failed, RunOrder otherEnd, CancellationToken stop)
     {
-        if (await runOnce(order, stop) is { Error: null })
+        if ((await runOnce(order, stop)).Error is not { } repeated)
         {
             return (order, failed with { HasPassedAgain = true });
         }
 
         var (own, outcome) = await RunWithReactionAsync(otherEnd, stop);
-        return (own, outcome with { ExcusedErrors = [failed.Error!, .. outcome.ExcusedErrors] });
+        return (own, outcome with { ExcusedErrors = [failed.Error!, repeated, .. outcome.ExcusedErrors] });
     }
 
     /// <summary>

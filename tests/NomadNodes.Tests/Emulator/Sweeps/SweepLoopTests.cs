@@ -60,6 +60,18 @@ public sealed class SweepLoopTests
         Assert.All([result, line], part => Assert.Contains(part, loop.Report!.ToString(), StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task ExcusedRun_ShowsTheFailureOfItsRepetition_IfThatDiffers()
+    {
+        Queue<string> errors = new(["inside a round", "a second backup"]);
+        var loop = new SweepLoop(new SweepSetup(Terms), (order, _) => Task.FromResult(
+            OutcomeOf(order, fails: false) with { Error = NameOf(order) is "lost Timers" ? errors.Dequeue() : null }));
+
+        await loop.RunAsync(CancellationToken.None);
+
+        Assert.Matches($"{Point}:lost: inside a round\\s+{Point}:lost: a second backup", loop.Report!.ToString());
+    }
+
     private static SweepOutcome OutcomeOf(RunOrder order, bool fails)
     {
         var seen = new SweepView([new(Point, [$"{Point}:lost"])], order.Name, [new("", default, "", "")], [], Steps: 1, Story: "");
