@@ -7,8 +7,8 @@ namespace NomadNodes.Http;
 
 /// <summary>Counts the requests of a cluster and the unknown paths. This type is thread-safe.</summary>
 /// <param name="secrets">Removes secrets from the paths.</param>
-/// <param name="observer">Learns of each request for a missing feature.</param>
-internal sealed class RequestCounters(UrlSecrets secrets, INotImplementedObserver observer) : IStatefulService
+/// <param name="observers">They learn of each request for a missing feature.</param>
+internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplementedObserver> observers) : IStatefulService
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -46,7 +46,10 @@ internal sealed class RequestCounters(UrlSecrets secrets, INotImplementedObserve
     public void CountNotImplemented(HttpContext context, string feature, string query = "")
     {
         CountUnknown(context, query);
-        observer.OnNotImplemented(context, feature);
+        foreach (var observer in observers)
+        {
+            observer.OnNotImplemented(context, feature);
+        }
     }
 
     /// <summary>The counters cover the time since the start or the restart, so that a suite can read them after its last test.</summary>
