@@ -39,12 +39,21 @@ public sealed class VirtualWaitTests
         {
             await server.SendOkAsync("GET", "/_emulator/requests/watchers");
             await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1ms"}""");
-            real.Advance(TimeSpan.FromSeconds(seconds - 4));
+            PassRealTime(seconds - 4);
         }
 
         await server.SendOkAsync("GET", "/_emulator/requests/watchers");
-        real.Advance(TimeSpan.FromSeconds(5));
+        PassRealTime(6);
         Assert.Equal((HttpStatusCode.OK, "[]"), await blocked.WaitAsync(Timeouts.Long));
+
+        // In one large advance, the timer would see the clock's move only at the end.
+        void PassRealTime(int count)
+        {
+            for (var second = 0; second < count; second++)
+            {
+                real.Advance(TimeSpan.FromSeconds(1));
+            }
+        }
     }
 
     [Theory]
