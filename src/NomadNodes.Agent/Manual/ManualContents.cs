@@ -13,8 +13,6 @@ internal static class ManualContents
 
     private static Table Table { get; } = Beginning.Page.Document.OfType<Table>().Last();
 
-    public static string Html { get; } = ManualPage.HtmlOf([Table]);
-
     /// <summary>Gets a group for each row of the table, named by its first cell.</summary>
     public static IReadOnlyList<Group> Groups { get; } =
     [

@@ -9,16 +9,9 @@ internal static class ManualLayout
 {
     public static string Of(ManualPage page) => Document(page.Title, page.Html, page);
 
-    public static string Start() => Document("Contents", $"""
-        <h1>Manual</h1>
-        <p>For NomadNodes {ProductVersion.Text}. If you are new to it, read {Link(ManualContents.Overview)}
-        and {Link(ManualContents.Beginning)}.</p>
-        {ManualContents.Html}
-        """);
-
     public static string NotFound(string path) => Document("Not found", $"""
         <h1>Not found</h1>
-        <p>The manual has no page <code>{HtmlEncode(path)}</code>. See the <a href="{ManualSetup.Address}">contents</a>.</p>
+        <p>The manual has no page <code>{HtmlEncode(path)}</code>. See {Link(ManualContents.Beginning)}.</p>
         """);
 
     private static string Document(string title, string content, ManualPage? current = null) => $"""
@@ -35,7 +28,7 @@ internal static class ManualLayout
         <body>
         <header>
         <strong><img src="{DashboardFile.Address}icon.svg" alt="" width="20" height="20">NomadNodes</strong>
-        <a href="{ManualSetup.Address}">Contents</a>
+        <a href="{ManualSetup.Address}">Manual</a>
         <a href="{DashboardFile.Address}">Dashboard</a> <a href="/swagger/index.html">API</a>
         </header>
         <main>
@@ -44,6 +37,7 @@ internal static class ManualLayout
         <nav aria-label="Pages">
         <ul>{Item(ManualContents.Overview, current)}{Item(ManualContents.Beginning, current)}</ul>
         {string.Join('\n', ManualContents.Groups.Select(group => Group(group, current)))}
+        <p>NomadNodes {ProductVersion.Text}</p>
         </nav>
         </body>
         </html>

@@ -1,7 +1,6 @@
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
 using Markdig.Extensions.Tables;
-using Markdig.Renderers;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
@@ -34,7 +33,7 @@ internal sealed class ManualPage
                 new HtmlInline($"""<a class="anchor" href="#{heading.GetAttributes().Id}" aria-hidden="true" tabindex="-1"></a>"""));
         }
 
-        Html = HtmlOf(Document);
+        Html = Document.ToHtml(Pipeline);
     }
 
     public static IReadOnlyList<ManualPage> All => Pages.Value;
@@ -51,19 +50,6 @@ internal sealed class ManualPage
     public MarkdownDocument Document { get; }
 
     public string Html { get; }
-
-    public static string HtmlOf(IEnumerable<Block> blocks)
-    {
-        using var writer = new StringWriter();
-        var renderer = new HtmlRenderer(writer);
-        Pipeline.Setup(renderer);
-        foreach (var block in blocks)
-        {
-            renderer.Render(block);
-        }
-
-        return writer.ToString();
-    }
 
     public static string TextOf(MarkdownObject part) =>
         string.Concat((part is LeafBlock block ? block.Inline! : part).Descendants<LeafInline>().Select(inline => inline switch

@@ -14,24 +14,22 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     [
         "acls", "architecture", "aspire", "back-up-data", "ci", "clients", "commands", "compatibility", "container", "control-api",
         "dashboard", "drain-a-node", "filter-language", "find-nodes", "inject-faults", "install", "internals", "logs-and-metrics",
-        "manual-clock", "node-pools", "nomad-agent", "nomad-command", "parallel-suites", "performance", "releasing", "seed-a-cluster",
-        "settings", "testing", "upgrade", "versions", "warnings", "watch-nodes",
+        "manual-clock", "node-pools", "nomad-agent", "nomad-command", "parallel-suites", "performance", "platforms", "releasing",
+        "seed-a-cluster", "settings", "testing", "upgrade", "versions", "warnings", "watch-nodes",
     ];
 
     private readonly HttpClient _client = program.CreateDefaultClient();
 
     [Fact]
-    public async Task StartPage_ListsEveryPage()
-    {
-        var content = (await _client.GetStringAsync(Start)).Split("<main>")[1].Split("</main>")[0];
-
-        Assert.Superset(Pages().ToHashSet(), Links().Matches(content).Select(link => link.Groups[1].Value).ToHashSet());
-    }
+    public async Task StartPage_SaysWhereToBegin() =>
+        Assert.Equal(await _client.GetStringAsync(Start + "docs/README.md"), await _client.GetStringAsync(Start));
 
     [Fact]
     public async Task Navigation_HasTheGroupsOfAllPages_AndEveryPageOnce()
     {
-        var navigation = (await _client.GetStringAsync(Start)).Split("<nav")[1];
+        // On any other page, the navigation also has the sections of that page.
+        using var withoutPage = await BrowseAsync(_client, Start + "missing.md");
+        var navigation = (await withoutPage.Content.ReadAsStringAsync()).Split("<nav")[1];
 
         var rows = File.ReadLines(Repository.PathOf("docs", "README.md"))
             .SkipWhile(line => line != "## All pages")
