@@ -10,14 +10,14 @@ internal static class ManualFiles
 
     private const string Prefix = "Manual.";
 
-    private static readonly string[] ProgramPages = ["CHANGELOG.md", "CONTRIBUTING.md", "docs/README.md"];
+    private static readonly string[] ProgramPages = ["CONTRIBUTING.md", "docs/README.md"];
 
     public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControlEndpoints.Names()
         .Select(name => (PathOf(name), DocumentationControlEndpoints.Read(name)))
         .Concat(ProgramPages.Select(path => (path, Read(path))));
 
     /// <summary>Gets the path of a page from its name under /_emulator/docs.</summary>
-    public static string PathOf(string name) => name is "" or Readme ? name : "docs/" + name;
+    public static string PathOf(string name) => name is "" or Readme or "CHANGELOG.md" ? name : "docs/" + name;
 
     public static bool Contains(string path) =>
         DocumentationControlEndpoints.Names().Any(name => PathOf(name) == path)

@@ -49,7 +49,7 @@ public sealed partial class StartPageTests : IAsyncLifetime
         using var client = new HttpClient { BaseAddress = _server.Address };
         var links = Links().Matches(await client.GetStringAsync("/_emulator/docs")).Select(match => match.Groups[1].Value).ToList();
 
-        var files = Directory.GetFiles(Repository.PathOf("docs"), "*.md");
+        var files = Directory.GetFiles(Repository.PathOf("docs"), "*.md").Append("CHANGELOG.md");
         Assert.Equal(
             files.Select(file => "/_emulator/docs/" + Path.GetFileName(file)).Order(StringComparer.Ordinal),
             links.Order(StringComparer.Ordinal));

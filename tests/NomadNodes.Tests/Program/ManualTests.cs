@@ -25,6 +25,15 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         Assert.Equal(await _client.GetStringAsync(Start + "docs/README.md"), await _client.GetStringAsync(Start));
 
     [Fact]
+    public async Task Readme_ListsEveryPage()
+    {
+        var table = (await _client.GetStringAsync(Start + "README.md")).Split("<table>")[1].Split("</table>")[0];
+        var links = Links().Matches(table).Select(link => link.Groups[1].Value);
+
+        Assert.Equal(Pages().Order(), links.Append(Start + "README.md").Append(Start + "docs/README.md").Order());
+    }
+
+    [Fact]
     public async Task Navigation_HasTheGroupsOfAllPages_AndEveryPageOnce()
     {
         // On any other page, the navigation also has the sections of that page.
@@ -126,6 +135,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     [Theory]
     [InlineData("/_emulator/docs", Start)]
     [InlineData("/_emulator/docs/README.md", Start + "README.md")]
+    [InlineData("/_emulator/docs/CHANGELOG.md", Start + "CHANGELOG.md")]
     [InlineData("/_emulator/docs/settings.md", Start + "docs/settings.md")]
     public async Task Browser_IsSentToTheManual_AndOtherClientsAreNot(string path, string page)
     {

@@ -4,11 +4,12 @@ namespace NomadNodes.Tests.Documents.Commands;
 
 /// <summary>A page of the documentation: the server that it starts, the commands that a reader pastes, and their output.</summary>
 /// <param name="Name">As in <c>docs/find-nodes.md</c>.</param>
-/// <param name="ServerArguments">The settings behind its first <c>dotnet run</c>.</param>
+/// <param name="ServerArguments">The settings on the command line of its server.</param>
 /// <param name="Blocks">Its blocks marked <c>bash</c>, in order.</param>
 internal sealed record CommandPage(string Name, string ServerArguments, IReadOnlyList<CommandBlock> Blocks)
 {
-    internal const string StartsServer = "dotnet run --project src/NomadNodes.Agent -c Release";
+    private const string Program = "nomadnodes";
+    private const string ProgramInAClone = "dotnet run --project src/NomadNodes.Agent -c Release --";
 
     internal static IReadOnlyList<CommandPage> All { get; } = [..
         new[] { "README.md", "CONTRIBUTING.md", "samples/README.md" }
@@ -64,7 +65,8 @@ internal sealed record CommandPage(string Name, string ServerArguments, IReadOnl
             }
         }
 
-        var start = blocks.FirstOrDefault(block => block.Text.Contains(StartsServer, StringComparison.Ordinal))?.Text ?? "";
-        return new CommandPage(name, start.Split(" -- ", 2).ElementAtOrDefault(1)?.Trim() ?? "", blocks) { Files = files };
+        var start = blocks.Select(block => block.Text.Replace(ProgramInAClone, Program, StringComparison.Ordinal))
+            .FirstOrDefault(command => command.StartsWith($"{Program} --", StringComparison.Ordinal));
+        return new CommandPage(name, start?[Program.Length..].Trim() ?? "", blocks) { Files = files };
     }
 }

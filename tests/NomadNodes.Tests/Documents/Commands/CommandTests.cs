@@ -5,7 +5,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Commands;
 
-/// <summary>The commands of README.md and docs/, sent by bash and curl to the server that the page starts.</summary>
+/// <summary>
+/// The commands of README.md and docs/, sent by bash and curl to the server that the page starts. The block after a command is its output.
+/// Blocks that call HashiCorp's <c>nomad</c> run only if <c>NOMAD_BIN</c> has its full path.
+/// </summary>
 public sealed class CommandTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nomadnodes-commands-");
@@ -41,7 +44,7 @@ public sealed class CommandTests : IDisposable
     private async Task FollowAsync(CommandPage page, int port)
     {
         await using var otherTerminals = new BackgroundCommands();
-        foreach (var block in page.Calls)
+        foreach (var block in page.Name == StuckCluster.Page ? page.Calls.Prepend(StuckCluster.Commands) : page.Calls)
         {
             var script = $$"""
                 curl() { command curl --no-progress-meter --noproxy '*' --connect-to ::127.0.0.1:{{port.ToString(CultureInfo.InvariantCulture)}} "$@"; }
@@ -79,7 +82,7 @@ public sealed class CommandTests : IDisposable
         Assert.Empty(errors);
         return settings with
         {
-            Http = settings.Http with { Port = 0 },
+            Http = settings.Http with { Address = new HttpSettings().Address, Port = 0 },
             Data = new DataSettings { Directory = "" },
             Log = new LogSettings { Level = LogDetail.Off },
         };

@@ -27,6 +27,7 @@ public sealed partial class PasteTests
     [InlineData("curl -N --max-time 60 \"http://localhost:4646/v1/event/stream\"")]
     [InlineData("curl \"http://localhost:4646/v1/nodes?index=21\"")]
     [InlineData("dotnet run --project src/NomadNodes.Agent\ncurl \"http://localhost:4646/v1/nodes\"")]
+    [InlineData("nomadnodes --Seed empty\ncurl \"http://localhost:4646/v1/nodes\"")]
     public void Block_IsRejected(string text) => Assert.NotEmpty(ErrorsOf(new CommandBlock(text, IsBackground: false)));
 
     private static IEnumerable<string> ErrorsOf(CommandBlock block)
@@ -87,7 +88,7 @@ public sealed partial class PasteTests
     [GeneratedRegex(@"(^|\s)#|[?*]|\[(?!\s)|(?<!\s)\]")]
     private static partial Regex Special();
 
-    [GeneratedRegex(@"^(dotnet run --project src/NomadNodes\.Agent(?!.* export )|nomad agent|(\w+=\S+ )?docker (compose up|run))[^&]*$")]
+    [GeneratedRegex(@"^(dotnet run --project src/NomadNodes\.Agent|nomadnodes --[A-Z]|nomad agent|(\w+=\S+ )?docker (compose up|run))[^&]*$")]
     private static partial Regex Endless();
 
     [GeneratedRegex(@"curl -s?N")]

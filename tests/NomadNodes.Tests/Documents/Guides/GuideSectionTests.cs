@@ -5,21 +5,17 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Each section of a guide begins with something to paste, after at most one paragraph.</summary>
+/// <summary>Each section of a tutorial begins with something to paste, after at most one paragraph.</summary>
 public sealed partial class GuideSectionTests
 {
     private static readonly MarkdownPipeline WithTables = new MarkdownPipelineBuilder().UsePipeTables().Build();
 
-    /// <summary>Gets the guides in the navigation. The upgrade page is a checklist.</summary>
-    public static TheoryData<string> Guides => [..
-        ManualTable.RowsOf("README.md", "| subject | pages |")
-            .Where(cells => cells[0] is not ("Reference" or "Contribute"))
-            .SelectMany(cells => PageLink().Matches(cells[1]))
-            .Select(link => link.Groups[1].Value)
-            .Where(page => page != "upgrade.md")];
+    public static TheoryData<string> Tutorials => [..
+        PageLink().Matches(ManualTable.RowsOf("README.md", "| subject | pages |").Single(cells => cells[0] == "Tutorials")[1])
+            .Select(link => link.Groups[1].Value)];
 
     [Theory]
-    [MemberData(nameof(Guides))]
+    [MemberData(nameof(Tutorials))]
     public void EachSection_BeginsWithAnExample(string page) =>
         Assert.Empty(SectionsWithoutExample(File.ReadAllText(Repository.PathOf("docs", page))));
 

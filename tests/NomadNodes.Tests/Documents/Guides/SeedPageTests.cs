@@ -18,7 +18,7 @@ public sealed class SeedPageTests : IDisposable
     [ToolsFact("sh")]
     public async Task EmptySeed_HasNoNodes()
     {
-        var command = Page.BlockWith("--Seed empty").Text.Replace($"{CommandPage.StartsServer} --", "nomadnodes", StringComparison.Ordinal);
+        var command = Page.BlockWith("--Seed empty").Text;
 
         using var agent = await _terminal.StartAsync(command);
 

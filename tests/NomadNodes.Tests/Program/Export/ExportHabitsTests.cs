@@ -94,7 +94,7 @@ public sealed class ExportHabitsTests : ServerTest
     [Fact]
     public async Task TokenWithTheDocumentedPolicy_ExportsEverything()
     {
-        var rules = CodeBlock.AllOf("docs/commands.md", "hcl").Single(block => block.Section == "nomadnodes export").Text;
+        var rules = CodeBlock.AllOf("docs/seed-a-cluster.md", "hcl").Single().Text;
         await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
         await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
             {
