@@ -178,6 +178,17 @@ public sealed class NomadServer : IAsyncDisposable
     /// <see cref="DisposeAsync"/> afterwards. Other tests of the process are not affected. <c>WithNomad</c> and
     /// <c>StartService</c> call this method.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// With <c>WithNomad</c>, the guard covers the host's start and stop, its hosted services and its endpoints, and the rest of the test
+    /// that starts the host. <c>StartService</c> guards its service in the same way, but not the rest of the test. That includes an
+    /// application that the service builds and runs itself, as with <c>stop => Build().RunAsync(stop)</c>.
+    /// </para>
+    /// <para>
+    /// The guard does not cover child processes, connections that <see cref="HttpClient"/> does not make, or another name of the same host.
+    /// The manual's page testing.md lists all such cases.
+    /// </para>
+    /// </remarks>
     /// <returns>
     /// Whether an address is refused. This server, other servers of this process, and the address in NOMAD_EMULATOR_ADDR never are.
     /// Nor is a path under /_emulator.

@@ -8,6 +8,10 @@ namespace NomadNodes.Testing;
 public static class NomadSweep
 {
     /// <summary>Runs a sweep. Each run has a new server with a manual clock, and several runs are in progress at a time.</summary>
+    /// <remarks>
+    /// Under NUnit, each run has a separate result. A failed assertion fails that run, even if its exception is caught. The test itself
+    /// fails only if the sweep fails.
+    /// </remarks>
     /// <param name="test">An ordinary test body. It must create all that it changes, because it runs many times.</param>
     /// <param name="configure">Changes the options.</param>
     /// <param name="cancellationToken">A token that cancels the sweep.</param>

@@ -47,6 +47,17 @@ public sealed class SweepRun
     /// Starts a host. The exception of one of its <see cref="BackgroundService"/>s fails the run. In a crash, the host is stopped and
     /// disposed, and the factory is called again 20 s later on the cluster's clock. The call counts as a use of <c>Clock.Provider</c>.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// <see cref="Handles.ClockHandle.RunAsync(IHost, TimeSpan?, TimeSpan?, CancellationToken)"/> describes how the fixture runs a host. A
+    /// host of this method can also stop itself during its start. <see cref="Service"/> completes when every background service has
+    /// finished, or after the start if the host has none.
+    /// </para>
+    /// <para>
+    /// After a crash and after each run, the sweep stops and disposes the host, and ignores the exceptions of this cleanup. After a crash,
+    /// it waits up to 30 s of real time for the cleanup. It then starts the service again as soon as every background service has finished.
+    /// </para>
+    /// </remarks>
     /// <param name="factory">
     /// Builds a new host. The run starts it, unless it has been started. If the factory blocks in a start that waits for the cluster's
     /// clock, this method moves the clock.

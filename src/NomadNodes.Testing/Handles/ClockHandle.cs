@@ -20,12 +20,28 @@ public sealed class ClockHandle
     /// timers fire by themselves.
     /// </summary>
     /// <remarks>
-    /// A reset or a restore changes the date, but timers keep their remaining time, and timestamps never go back. From the first use on,
-    /// the <c>wait</c> of blocking queries follows the cluster's clock, too. If the cluster follows a provider of the test, this is that
-    /// provider. Timers of the same time fire in the order in which they were set, and the service reacts to each of the first 20 before
-    /// the next one. If someone else advances the clock, such as the dashboard, the provider learns of it within 100 ms, and its timers
-    /// fire late. Code that blocks its thread counts as waiting, like code that awaits. No member of the provider waits for the server.
-    /// The exception of a callback fails the next run or advance, or else the disposal of the server.
+    /// <para>
+    /// From the first use on, the <c>wait</c> of blocking queries follows the cluster's clock, too. If the cluster follows a provider of
+    /// the test, this is that provider. Code that blocks its thread counts as waiting, like code that awaits. No member of the provider
+    /// waits for the server.
+    /// </para>
+    /// <para>
+    /// The provider uses the computer's time zone, so <see cref="TimeProvider.GetLocalNow"/> differs between computers. For a maintenance
+    /// window, convert <see cref="TimeProvider.GetUtcNow"/> to an explicit time zone.
+    /// </para>
+    /// <para>These rules apply to its timers:</para>
+    /// <list type="bullet">
+    /// <item>
+    /// Timers that are due together fire in the order in which they were set. The service reacts to each of the first 20 before the next
+    /// one fires.
+    /// </item>
+    /// <item>A timer whose due time is less than 1 ms in the past fires at once, as a timer of the system does.</item>
+    /// <item>A reset or a restore changes the date, but each timer keeps its remaining time, and timestamps never go back.</item>
+    /// <item>
+    /// If something else advances the clock, such as the dashboard, the provider learns of it within 100 ms, and its timers fire late.
+    /// </item>
+    /// <item>If a callback throws an exception, the next clock run or advance fails. If there is none, disposing the server fails.</item>
+    /// </list>
     /// </remarks>
     /// <exception cref="NomadControlException">The server does not respond to the first use.</exception>
     public TimeProvider Provider
@@ -122,6 +138,50 @@ public sealed class ClockHandle
     /// Lets time pass until a host has stopped, or until each <see cref="BackgroundService"/> of a host that does not stop has ended. It
     /// fails at once if one of them does.
     /// </summary>
+    /// <remarks>
+    /// <para>
+    /// The fixture runs the host as <c>IHost.RunAsync</c> does. After <c>StopApplication</c>, it stops the host once the start has
+    /// finished, unless other code begins to do so within half a second. The shutdown is part of the run: a sweep injects failures into its
+    /// requests, and an exception during the shutdown fails the run.
+    /// </para>
+    /// <para>
+    /// The run does not fail if the shutdown cancels a background service, if the host abandons one after <c>ShutdownTimeout</c>, or if the
+    /// <c>StartAsync</c> of one does nothing. <c>ShutdownTimeout</c> measures real time, so a background service that ignores the shutdown
+    /// can continue for much longer on the cluster's clock.
+    /// </para>
+    /// <para>These cases differ from <c>IHost.RunAsync</c>:</para>
+    /// <list type="bullet">
+    /// <item>
+    /// If a background service throws an exception, the run fails at once, even with <c>BackgroundServiceExceptionBehavior.Ignore</c>. It
+    /// also fails if one is cancelled while the host is not stopping, for example by a timeout.
+    /// </item>
+    /// <item>If every background service has finished and the host is not stopping, this method returns.</item>
+    /// <item>
+    /// If the shutdown cancels a background service before you pass the host to the clock, the fixture cannot distinguish this from a
+    /// timeout. The run can then fail, unless the cancelled token was <c>ApplicationStopping</c>. This happens, for example, if
+    /// <c>StartedAsync</c> calls <c>StopApplication</c>. For such a host, use <c>Clock.RunAsync(host.RunAsync())</c> or
+    /// <see cref="SweepRun.StartService(Func{IHost})"/>.
+    /// </item>
+    /// <item>
+    /// If a shutdown method such as <c>StopAsync</c> ignores its token, the run finishes two seconds after <c>ShutdownTimeout</c>.
+    /// </item>
+    /// <item>
+    /// If other code stops the host, such as the entry point in a <c>WebApplicationFactory</c>, that code gets any exception of the
+    /// shutdown, and the run does not fail.
+    /// </item>
+    /// <item>The run does not dispose the host. Your test must dispose a host that it has started.</item>
+    /// </list>
+    /// <para>
+    /// The message of a timeout lists the five most severe and frequent warnings and errors that the host has logged since its first clock
+    /// run. The fixture also reads the log to detect that other code is stopping the host. Both need the framework's <c>LoggerFactory</c>,
+    /// which Serilog's <c>UseSerilog</c> replaces. With Serilog, these limits apply:
+    /// </para>
+    /// <list type="bullet">
+    /// <item>The message of a timeout does not contain the host's log.</item>
+    /// <item>The fixture can stop the host a second time if the first shutdown takes more than half a second.</item>
+    /// <item>An exception during the shutdown fails the run only if <c>StartService</c> has started the host.</item>
+    /// </list>
+    /// </remarks>
     /// <param name="host">The started host of the service.</param>
     /// <param name="atMost">
     /// The longest advance. With null, it is one day, and the run also times out when no node or job has changed for eight times
@@ -191,6 +251,7 @@ public sealed class ClockHandle
     }
 
     /// <summary>Lets time pass until a condition is met, and fails at once if a <see cref="BackgroundService"/> of a host does.</summary>
+    /// <remarks><see cref="RunAsync(IHost, TimeSpan?, TimeSpan?, CancellationToken)"/> describes how the fixture runs a host.</remarks>
     /// <param name="host">The started host of the service.</param>
     /// <param name="condition">The condition, which is checked before each step.</param>
     /// <param name="atMost">
@@ -241,6 +302,7 @@ public sealed class ClockHandle
     }
 
     /// <summary>Lets a span of time pass, and fails at once if a <see cref="BackgroundService"/> of a host does.</summary>
+    /// <remarks><see cref="RunAsync(IHost, TimeSpan?, TimeSpan?, CancellationToken)"/> describes how the fixture runs a host.</remarks>
     /// <param name="host">The started host of the service.</param>
     /// <param name="span">The time to advance. Zero only waits for the service.</param>
     /// <param name="pause">

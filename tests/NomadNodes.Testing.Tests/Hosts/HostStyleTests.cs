@@ -61,7 +61,7 @@ public sealed class HostStyleTests
         Assert.True(differences.IsEmpty, string.Join('\n', differences));
     }
 
-    // Each of these is a row of the table in docs/testing.md.
+    // The XML documentation of Clock.RunAsync(IHost) lists each of these differences.
     private static Result WithListedDifferences(Result reference, Style style, Way way)
     {
         if (style is { Place: Place.Execute, End: End.Throws })

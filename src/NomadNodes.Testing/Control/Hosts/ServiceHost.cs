@@ -8,8 +8,8 @@ using Microsoft.Extensions.Options;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
-/// Runs the host of a service as <c>IHost.RunAsync</c> does, for sweeps and for runs of the clock. docs/testing.md lists the differences.
-/// This type is thread-safe.
+/// Runs the host of a service as <c>IHost.RunAsync</c> does, for sweeps and for runs of the clock. The documentation of
+/// <c>ClockHandle.RunAsync(IHost)</c> lists the differences. This type is thread-safe.
 /// </summary>
 internal sealed class ServiceHost
 {
