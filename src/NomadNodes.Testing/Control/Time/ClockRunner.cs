@@ -3,8 +3,8 @@ using System.Net;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
-/// Advances the cluster's clock step by step, each time when the service under test waits. docs/internals.md describes a step and the
-/// modes.
+/// Advances the cluster's clock step by step, each time when the service under test waits. <see cref="StepAsync"/> has the parts of a step,
+/// which repeat until the goal of the run is reached.
 /// </summary>
 internal sealed class ClockRunner
 {
@@ -133,7 +133,7 @@ internal sealed class ClockRunner
         // 1. Select the mode. It can change during a run, at the first use of the provider or of a hold.
         var mode = RunModes.Select(_goal.Kind, _clock.IsInUse, _isClockRunning);
 
-        // 2. Wait for the service.
+        // 2. Wait for the service. If it still works after about a second, the step only checks the goal and the limits.
         var endedHolds = _clock.Holds.Ended;
         var step = await WaitAsync(mode, cancellationToken);
         _progress.Note(step);
@@ -159,7 +159,7 @@ internal sealed class ClockRunner
             throw await TimeoutAsync($"{_goal.Span} of the cluster's time", $"The clock is at {step.Now:O}.", cancellationToken);
         }
 
-        // 5. Advance.
+        // 5. Advance to the cluster's next event, the next timer or the end of the span, whichever is first.
         if (step.Waiting)
         {
             step = await AdvanceAsync(mode, step, cancellationToken);

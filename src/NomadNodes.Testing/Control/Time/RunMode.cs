@@ -1,12 +1,15 @@
 namespace NomadNodes.Testing.Control;
 
-/// <summary>Who decides whether the service waits. docs/internals.md has a table of the modes.</summary>
+/// <summary>
+/// Who decides whether the service waits. If the cluster follows a provider of the test, <see cref="TestProvider"/> advances that provider
+/// in every mode.
+/// </summary>
 internal enum RunMode
 {
     /// <summary>No service is known, so the clock advances at once.</summary>
     NoJudge,
 
-    /// <summary>The server decides from the requests of the service, as it does for other languages.</summary>
+    /// <summary>The server decides from the requests of the service, as it does for other languages, in <c>clock/step</c>.</summary>
     ServerJudges,
 
     /// <summary>The fixture decides from the server's view of the requests, and from timers, holds and threads.</summary>

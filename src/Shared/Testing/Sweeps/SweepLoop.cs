@@ -124,6 +124,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     /// </summary>
     private async Task<bool> IsFailedByItsEndAsync(RunOrder order, CancellationToken stop)
     {
+        // A test that fails at this end even without a failure shows nothing about the service.
         if (await ErrorOfCleanRunAsync(order, stop) is not null)
         {
             return true;
@@ -141,7 +142,8 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         }
 
         // The last timer can begin a round that only a failure causes, such as the first one after a restart. A round ends, and the harm
-        // of a wrong retry stays.
+        // of a wrong retry stays. This also excuses a bug whose effect is gone at the longest end, which only a check of the history or of
+        // the requests finds.
         return await PassesAsync(order with { Reaction = Reaction.RealMinutes }, stop) && await PassesAsync(longest, stop);
     }
 
@@ -155,7 +157,10 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         return (await _prolongedCleanRuns.GetOrAdd((order.Reaction, order.WaitsLongest), run).Value).Error;
     }
 
-    /// <summary>Makes the second clean run, which shows whether the test still passes if its last RunUntilAsync goes on.</summary>
+    /// <summary>
+    /// Makes the second clean run, which shows whether the test still passes if its last RunUntilAsync goes on. If that run fails, the
+    /// sweep prolongs no run.
+    /// </summary>
     private async Task<Waiting> TryWaitingAsync(SweepOutcome clean, RunOrder order, CancellationToken stop)
     {
         if (clean.UntilCalls == 0)

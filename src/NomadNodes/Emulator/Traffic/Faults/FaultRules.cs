@@ -50,6 +50,7 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, SimulatedCloc
             }
         }
 
+        // A rule that has given way still gets the request if no later rule applies to it.
         return givingWay?.Select(fault => fault.Match(request, sent, body)).FirstOrDefault(applied => applied is not null)
             ?? active.Select(fault => fault.MatchStaleRead(request, sent, body)).FirstOrDefault(spared => spared is not null);
     }
