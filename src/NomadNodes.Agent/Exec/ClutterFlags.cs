@@ -8,11 +8,13 @@ namespace NomadNodes.Cli.Exec;
 internal sealed class ClutterFlags
 {
     private readonly Option<string> _pool = CommandLine.Text(
-        ClutterOption.Name, "POOL", "Add clutter, such as dead nodes and a system job, to this node pool of the seed");
+        ClutterOption.Name,
+        "POOL",
+        "Add clutter, such as dead nodes and a system job, to this node pool of the seed. In a sweep, each run gets it");
     private readonly Option<string> _kinds = CommandLine.Text(
         "--clutter-kinds", "KIND,…", "Add only these kinds of clutter (default: all except other-namespace and purged-node)");
     private readonly Option<string> _like = CommandLine.Text(
-        "--clutter-like", "ID", "Copy the class, datacenter and metadata of this node to the nodes that --clutter adds");
+        "--clutter-like", "ID", "Copy the class, datacenter and metadata of this node of the seed to the nodes that --clutter adds");
 
     public void AddTo(Command command) => Array.ForEach<Option>([_pool, _kinds, _like], command.Add);
 

@@ -13,15 +13,24 @@ internal sealed class ExportCommandLine : Command
         These environment variables work as they do for the nomad command:
         NOMAD_CACERT, NOMAD_CAPATH, NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME,
         NOMAD_SKIP_VERIFY, NOMAD_HTTP_AUTH, HTTP_PROXY, HTTPS_PROXY and NO_PROXY.
+
+        You can trust an intermediate CA without its root. The file of the client certificate can contain
+        intermediate certificates after the client's own.
+        The proxy can use HTTP, HTTPS or SOCKS. The command ignores ALL_PROXY and the system's proxy.
+        NO_PROXY accepts *, ranges, addresses and names. Loopback addresses never use the proxy.
+
+        The command retries a request up to four times after status 429 or 5xx, and respects a Retry-After of up to one minute.
+        It does not send the token to another host after a redirect.
         """;
 
-    private readonly Option<string> _from =
-        CommandLine.Text("--from", "URL", "The cluster's address, such as http://nomad.example:4646 (default: NOMAD_ADDR)");
+    private readonly Option<string> _from = CommandLine.Text(
+        "--from", "URL", "The cluster's address, such as http://nomad.example:4646, or unix:///PATH for a socket (default: NOMAD_ADDR)");
     private readonly Option<string> _token =
-        CommandLine.Text("--token", "SECRET", "An ACL token that can read nodes, node pools and namespaces (default: NOMAD_TOKEN)");
+        CommandLine.Text("--token", "SECRET", "An ACL token that can read nodes, node pools and jobs (default: NOMAD_TOKEN)");
     private readonly Option<string> _region =
         CommandLine.Text("--region", "NAME", "The region to read (default: NOMAD_REGION, or else the server's region)");
-    private readonly Option<string> _output = CommandLine.Text("--output", "FILE", "Write to this file instead of standard output");
+    private readonly Option<string> _output = CommandLine.Text(
+        "--output", "FILE", "Write to this file instead of standard output. Use it in PowerShell, where > can change the encoding");
     private readonly Option<bool> _allocations =
         CommandLine.Switch("--allocations", "Include allocations. Without them, the scheduler places the jobs again");
     private readonly Option<bool> _nodesOnly = CommandLine.Switch("--nodes-only", "Include only nodes and node pools");

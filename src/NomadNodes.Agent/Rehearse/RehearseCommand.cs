@@ -29,7 +29,8 @@ internal static class RehearseCommand
     public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
     {
         var seed = CommandLine.Text("--seed", "FILE", "The cluster to load: demo, or a seed file from nomadnodes export", isRequired: true);
-        var drain = CommandLine.Text("--drain", "FILTER", "The nodes to drain, such as 'NodeClass == \"old\"'", isRequired: true);
+        var drain = CommandLine.Text(
+            "--drain", "FILTER", "The nodes to drain, as a filter of GET /v1/nodes, such as 'NodeClass == \"old\"'", isRequired: true);
         var deadline = CommandLine.Text("--deadline", "DURATION", "The deadline of each drain (default: 1h)");
         var ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running on the drained nodes");
         var json = CommandLine.Switch("--json", "Print the full report as JSON");
