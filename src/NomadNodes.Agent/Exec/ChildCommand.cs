@@ -187,6 +187,8 @@ internal sealed class ChildCommand : IDisposable
                 return;
             }
 
+            // Any other signal to the whole process group reaches the command twice. The command stays in the group anyway, so that a
+            // SIGKILL to the group terminates it.
             foreach (var process in _running.Where(process => !process.HasExited))
             {
                 UnixSignals.Send(process.Id, number);

@@ -17,6 +17,7 @@ internal sealed class MatchesCondition(CompiledPath path, bool negated, string p
 
     protected override bool Matches(in FilterValue value, ref Evaluation evaluation) => value switch
     {
+        // A real server closes the connection for a nil pointer. This server reports an error on purpose.
         { IsNil: true } => evaluation.Fail("value of type nil is not convertible to []byte"),
         { Type.Kind: ValueKind.String } => Compiled(ref evaluation) is { } compiled && Check(compiled.IsMatch(value.Text), ref evaluation),
         { Type: ListType<byte> } => Compiled(ref evaluation) is { } compiled

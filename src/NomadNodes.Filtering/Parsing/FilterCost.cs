@@ -4,8 +4,13 @@ namespace NomadNodes.Filtering.Parsing;
 
 /// <summary>
 /// Estimates the work of a real server's parser, which gives up at a limit. The figures are fitted to its responses, and are a little too
-/// low, so that no filter is refused that it accepts. <see cref="Level"/> has the weights of the operands.
+/// low, so that no filter is refused that it accepts. <see cref="Level"/> has the weights of the operands. The cost of a filter is the sum
+/// of the prices of its parts, each multiplied by its weight.
 /// </summary>
+/// <remarks>
+/// A real server also gives up on some mistyped filters, such as one with four unclosed brackets, for which this parser reports only the
+/// mistake. Its error for the limit has another position, and names a rule.
+/// </remarks>
 internal static class FilterCost
 {
     public const long Limit = 2_000_000;
@@ -31,6 +36,7 @@ internal static class FilterCost
         {
             var end = start + rest[(start + 1)..].IndexOf(rest[start]) + 2;
             var quoted = rest[start..end];
+            // A string that is empty or begins with a slash can be a JSON pointer, and lowers the cost.
             cost += quoted is [(byte)'"', (byte)'"' or (byte)'/', ..] ? -PointerDiscount : OfQuotedCharacter * CountCodePoints(quoted);
             rest = rest[end..];
         }

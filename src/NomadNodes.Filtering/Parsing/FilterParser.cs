@@ -186,6 +186,7 @@ internal sealed class FilterParser
         var (tree, cost) = Current.Finish();
         if (beginsWithBracket && _leadingBrackets is var (leadingCost, end))
         {
+            // The weight of the leading brackets grows by 1. If they enclose the whole filter, their weight is 1.
             cost = end == Current.End ? leadingCost : cost + leadingCost;
         }
 

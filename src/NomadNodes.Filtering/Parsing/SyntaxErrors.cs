@@ -65,6 +65,7 @@ internal sealed class SyntaxErrors(byte[] text)
         return status == OperationStatus.Done ? null : valid;
     }
 
+    // Only the first invalid byte is reported. A real server can name other rules, and add further lines.
     private List<SyntaxError> EncodingErrors(int offset)
     {
         const string Message = "invalid encoding";

@@ -9,6 +9,7 @@ internal sealed class Alphabet
 {
     private const int FirstBeyondAscii = 0x80;
     private const char FirstSymbol = '\uE000';
+    // These are limits of this server. RE2 accepts patterns that exceed them.
     private const int MaxSymbols = 6_000;
     private const int MaxWork = 2_000_000;
 

@@ -4,6 +4,8 @@ namespace NomadNodes.Filtering.Patterns;
 
 /// <summary>
 /// The names in <c>\p{…}</c>: general categories, their long names, and scripts. Spaces, hyphens, underscores and letter case are ignored.
+/// Scripts follow Unicode 15, and general categories follow the .NET runtime. For code points that were assigned later, the result can
+/// differ from a real server's.
 /// </summary>
 internal static class UnicodeTables
 {

@@ -35,6 +35,7 @@ internal sealed class ClientWriteService(StateStore store, Func<Guid> newId)
         key,
         alloc => alloc is { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false },
         AllocClientStatus.Running,
+        // Unlike a simulated client, this step reports the health of a system job's allocation only during a deployment.
         alloc => alloc.NeedsHealth ? true : null));
 
     /// <summary>Ends the allocations of a node that should stop.</summary>

@@ -11,6 +11,10 @@ namespace NomadNodes.Emulator;
 /// Converts the specification of node pools in HCL to a seed. Values mean what they mean to <c>nomad node pool apply</c>.
 /// See https://developer.hashicorp.com/nomad/docs/other-specifications/node-pool.
 /// </summary>
+/// <remarks>
+/// Unlike that command, this class evaluates no constant expressions such as <c>${1 + 2}</c>, and does not convert strings to Unicode's
+/// composed form (NFC). It also accepts several pools in one file, and the looser syntax of HCL 1.
+/// </remarks>
 internal static class PoolFile
 {
     private const string PoolBlock = "node_pool";

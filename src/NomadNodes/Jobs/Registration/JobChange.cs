@@ -7,7 +7,8 @@ internal static class JobChange
 {
     /// <summary>
     /// Gets whether a registration changes nothing. Members that the server sets are not compared. Nomad: the token of the registration is
-    /// compared, and so is the ParentID, which a registration removes.
+    /// compared, and so is the ParentID, which a registration removes. Nomad 1.11.3 also creates one new version if a job with a scaling
+    /// block is read and sent again, which this server does not.
     /// </summary>
     public static bool IsNone(Job known, Job sent) =>
         WireBytes.Of(WithServersMembers(sent, known)).AsSpan().SequenceEqual(WireBytes.Of(known));

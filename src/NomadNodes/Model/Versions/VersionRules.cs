@@ -20,6 +20,9 @@ internal enum ApiVersion : byte
 /// How older versions differ on nodes, their allocations and node pools. Each rule lists the versions for which it holds. A member that
 /// only some versions have says so itself, with <see cref="SinceAttribute"/> or <see cref="UntilAttribute"/>.
 /// </summary>
+/// <remarks>
+/// A rule applies at the time of a change. Jobs, allocations and deployments from a seed or from another version are not converted.
+/// </remarks>
 internal static class VersionRules
 {
     /// <summary>Gets the recorded release of each column, oldest first.</summary>
@@ -61,7 +64,7 @@ internal static class VersionRules
     public const ApiVersion PoolJobsAreNeverReversed = V1_6 | V1_7;
     public const ApiVersion PoolWritesIgnoreRegion = V1_6;
 
-    // HTTP.
+    // HTTP. The recorded servers are builds from conda-forge, and the first two rules can depend on the Go version of a build.
     public const ApiVersion RedirectsArePermanent = V1_6 | V1_7 | V1_9;
     public const ApiVersion PathIsDecodedBeforeRouting = V1_6 | V1_7;
     public const ApiVersion CompressedErrorHasNoContentType = V1_6 | V1_7;
@@ -75,7 +78,8 @@ internal static class VersionRules
     // The agent of a node.
     public const ApiVersion PurgeIsNoticedOnlyByHeartbeat = V1_6 | V1_7 | V1_9;
 
-    // The evaluations that a write of a node creates.
+    // The evaluations that a write of a node creates. The rules apply to every such write, also through the control API, but the recordings
+    // cover only evaluate and changes of the status.
     public const ApiVersion EndedJobsAreEvaluated = V1_6 | V1_7 | V1_9;
     public const ApiVersion SysbatchJobsAreEvaluated = V1_6 | V1_7;
     public const ApiVersion NodeEvaluationsHaveNoPlanDetails = V1_6 | V1_7 | V1_9;

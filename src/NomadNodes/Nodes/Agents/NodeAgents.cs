@@ -137,7 +137,8 @@ internal sealed class NodeAgents(
         ChangeAgentAsync(id, write => machines.Reboot(write, id, times, meta, byService, extraAttributes));
 
     /// <summary>
-    /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins.
+    /// Ends a machine. A node that has joined stays, and misses its heartbeats. A node that the servers do not know never joins. The server
+    /// then forgets such a machine, also one that it has remembered since the garbage collection removed its node.
     /// </summary>
     public Task<Outcome<ulong>> TerminateAsync(UuidKey id, bool? byService = null) => store.WriteAsync<Outcome<ulong>>(write =>
     {

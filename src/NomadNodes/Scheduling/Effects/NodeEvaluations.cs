@@ -77,6 +77,7 @@ internal sealed class NodeEvaluations(Func<Guid> newId, CurrentMode mode)
     private static bool IsRelevant(Allocation alloc, Job job, ApiVersion version) => job.Type switch
     {
         JobType.Sysbatch => version.Has(VersionRules.SysbatchJobsAreEvaluated),
+        // Nomad: this includes system jobs, so their allocations stop as soon as the node moves to another pool or datacenter.
         _ when version.Has(VersionRules.EndedJobsAreEvaluated) => true,
         JobType.Service => !(alloc.IsServerTerminal && alloc.IsClientTerminal),
         JobType.Batch => !alloc.IsClientTerminal,

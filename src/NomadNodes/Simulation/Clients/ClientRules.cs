@@ -25,6 +25,7 @@ internal sealed class ClientRules
         _tasks = new TaskRun(alloc, _now, settings, context.UseJobTimes, RunLimit.Of(alloc, context.Version));
     }
 
+    // An allocation that is stopped before it is healthy gets no health. A real client reports it as unhealthy.
     private bool AwaitsHealth =>
         _alloc.ReportsHealthIn(_context.Version)
         && !_alloc.IsServerTerminal
