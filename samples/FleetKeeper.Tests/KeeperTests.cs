@@ -3,7 +3,10 @@ using NomadNodes.Testing;
 
 namespace FleetKeeper.Tests;
 
-/// <summary>The service, its cloud and the cluster have one clock, which advances only while the service waits.</summary>
+/// <summary>
+/// The service, its cloud and the cluster have one clock, which advances only while the service waits. A round of TEST_ROUNDS is one
+/// upgrade of the fleet, and all rounds must have the same history.
+/// </summary>
 public sealed class KeeperTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);

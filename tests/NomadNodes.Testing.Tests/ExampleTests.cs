@@ -8,7 +8,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests;
 
-/// <summary>Runs the first C# example of README files and guides. Each must be in this file line by line.</summary>
+/// <summary>
+/// Runs the first C# example of the README files, docs/acls.md, docs/add-and-fail-nodes.md and docs/node-pools.md. Each must be in this
+/// file line by line.
+/// </summary>
 public sealed partial class ExampleTests
 {
     [Theory]

@@ -5,7 +5,9 @@ using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
 
-/// <summary>Compiles the files of the .NET guides at each "dotnet test", and runs their test.</summary>
+/// <summary>
+/// Follows the .NET guides: compiles their files at each "dotnet test", and runs their test, which must fail or pass as the page shows.
+/// </summary>
 [Trait("Suite", "Full")]
 public sealed class GuideTests
 {

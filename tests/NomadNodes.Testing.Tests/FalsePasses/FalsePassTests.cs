@@ -6,7 +6,8 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
 /// <summary>
-/// Runs the C# calls of docs/false-passes.md. Each must pass with a correct service, and catch a bug that an ordinary test misses.
+/// Contains each C# line of docs/false-passes.md, and runs it. Each call must pass with a correct service, and catch a bug that an ordinary
+/// test misses. tests/fixtures/false-passes does the same for the Python lines.
 /// </summary>
 [Trait("Suite", "Full")]
 public sealed class FalsePassTests

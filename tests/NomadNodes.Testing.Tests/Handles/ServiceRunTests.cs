@@ -8,7 +8,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
-/// <summary>Time passes only while the service waits.</summary>
+/// <summary>
+/// Time passes only while the service waits. A round is one rolling drain of 50 nodes, and all rounds must have the same history. Run that
+/// test also while the machine is busy.
+/// </summary>
 public sealed class ServiceRunTests
 {
     private static readonly object Drain = new { DrainSpec = new { Deadline = 0 } };

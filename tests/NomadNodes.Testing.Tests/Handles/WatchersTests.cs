@@ -5,7 +5,9 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
-/// <summary>Waiting for clients that watch with blocking queries.</summary>
+/// <summary>
+/// Waiting for clients that watch with blocking queries. A round adds a node, and waits for the client that watches the nodes.
+/// </summary>
 public sealed class WatchersTests
 {
     [Fact]

@@ -12,7 +12,8 @@ namespace NomadNodes.Tests.Emulator;
 
 /// <summary>
 /// An imported state can have any number, text and time. None of them may stop the simulation, nor keep it busy for ever, nor break a
-/// response, nor prevent the next start.
+/// response, nor prevent the next start. A round sets one time, one number and one string of a state to an extreme, each in a separate
+/// import.
 /// </summary>
 public sealed class ExtremeValueTests : IAsyncLifetime, IDisposable
 {

@@ -6,7 +6,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;
 
-/// <summary>Many clients at once. Each must get all that it would get alone.</summary>
+/// <summary>
+/// Many clients at once. Each must get all that it would get alone. A round is one of the clients that follow, wait or read nothing at the
+/// same time.
+/// </summary>
 public sealed class CrowdTests : IAsyncLifetime, IDisposable
 {
     private const int Writers = 20;

@@ -5,7 +5,10 @@ using NomadNodes.Tests.Simulation;
 
 namespace NomadNodes.Tests.Mixed;
 
-/// <summary>Features that work alone must also work in any order.</summary>
+/// <summary>
+/// Features that work alone must also work in any order. A round is one run that mixes all control calls with the requests of a client. Its
+/// seed selects the version, and whether the data is in memory or on disk.
+/// </summary>
 public sealed class MixedRunTests
 {
     private const int Steps = 200;

@@ -7,7 +7,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Mixed;
 
-/// <summary>Sends each call of a node in each status and phase, followed by random ones. No advance may write without end.</summary>
+/// <summary>
+/// Sends each call of a node in each status and phase, followed by random ones. No advance may write without end. A round is one such run
+/// with its own seed.
+/// </summary>
 public sealed class NodeLifeRunTests
 {
     private const string Agent = "/_emulator/node/{id}";

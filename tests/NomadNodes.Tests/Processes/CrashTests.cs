@@ -6,7 +6,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-/// <summary>The server is killed while clients write, again and again, over one data directory.</summary>
+/// <summary>The server is killed while clients write, again and again, over one data directory. A round is one kill.</summary>
 public sealed class CrashTests : IDisposable
 {
     private const int Writers = 4;

@@ -4,6 +4,7 @@ using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Simulation;
 
+/// <summary>A round is one random history, whose rules are checked after each commit.</summary>
 public sealed class InvariantTests
 {
     private static readonly PreemptionConfig AllPreempt = new()

@@ -4,7 +4,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation;
 
-/// <summary>With a manual clock and a seed, the same requests get the same responses, without a pause or an advance between them.</summary>
+/// <summary>
+/// With a manual clock and a seed, the same requests get the same responses, without a pause or an advance between them. A round is one
+/// random history that is played twice and compared, or one restore of a snapshot.
+/// </summary>
 public sealed class SameHistoryTests : IAsyncLifetime
 {
     private const int Requests = 60;

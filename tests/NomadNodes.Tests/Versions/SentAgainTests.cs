@@ -7,7 +7,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Versions;
 
-/// <summary>What a client has read, it can send again, and that changes nothing.</summary>
+/// <summary>
+/// What a client has read, it can send again, and that changes nothing. A round is one set of random jobs, pools, namespaces and variables
+/// that is read and sent again, in every version.
+/// </summary>
 public sealed class SentAgainTests
 {
     private static readonly (string Type, string? Launch)[] Kinds =
