@@ -61,6 +61,7 @@ internal sealed class TestRunner(ChildCommand command, ClutterOption clutter, Mi
         var untested = isStalled ? await stalled : null;
         untested ??= isHanging ? stalls.JudgeAtLimit() : null;
         var seen = server.View(plan, rules);
+        // The server can tell that the service still runs only if it sleeps on the cluster's clock, or waits for the slow response.
         var outcome = new SweepOutcome(verdict, seen) { Untested = untested, IsServiceRunning = seen.Course is { IsServiceWaiting: true } };
         if (order.Name is null && verdict is null && seen.HasRealClock)
         {

@@ -26,7 +26,7 @@ internal static class ExposedChecks
                 var label = check.PortLabel;
                 if (label.Length == 0)
                 {
-                    // The last six characters differ from those of a real server, which has another hash.
+                    // The last six characters of the label differ from a real server's.
                     label = $"svc_{service.Name}_ck_{Convert.ToHexStringLower(SHA256.HashData(WireBytes.Of(check)), 0, HashBytes)}";
                     group = ConnectTasks.WithPort(group, label);
                 }
