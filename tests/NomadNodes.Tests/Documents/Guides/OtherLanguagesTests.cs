@@ -25,7 +25,7 @@ public sealed class OtherLanguagesTests
     public Task JavaScript_Passes() => FollowAsync("other-languages.md", "node --test", "pass 1");
 
     [NewGoFact]
-    public Task Go_Passes() => FollowAsync("go.md", "go test", "ok ");
+    public Task Go_Passes() => FollowAsync(Guide.RunsOf("go.md").ConvertAll(WithFakeOfOfficialClient), "ok ");
 
     [NewGoFact]
     public async Task GoCommandOfTroubleshooting_NamesEachTest()
@@ -61,6 +61,14 @@ public sealed class OtherLanguagesTests
 
         Assert.True(code == 0, output);
         Assert.Contains("2 passed", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>The tests download nothing, so a fake takes the place of the module.</summary>
+    private static GuideRun WithFakeOfOfficialClient(GuideRun run)
+    {
+        const string Tidy = "go mod tidy";
+        const string Replace = $"go mod edit -replace github.com/hashicorp/nomad/api={Clone}tests/fixtures/testdata/fake-api";
+        return run with { Command = run.Command.Replace(Tidy, $"{Replace}\n{Tidy}", StringComparison.Ordinal) };
     }
 
     /// <param name="page">The guide.</param>
