@@ -10,13 +10,13 @@ touch "$log"
 server=
 trap '[ $? -eq 0 ] || cat "$log" >&2; stop_server; rm -rf "$scratch"' EXIT
 
-# example PAGE HEADING [NUMBER]: prints a block of bash or C# from this section. The default is its first.
+# example PAGE HEADING [NUMBER]: prints a block of bash, C# or XML from this section. The default is its first.
 example() {
     awk -v heading="$2" -v number="${3:-1}" '
         /^```$/ && found { exit }
         found { print; next }
         sub(/^#+ /, "") { inside = ($0 == heading) }
-        inside && /^```(bash|csharp)$/ { found = (++count == number) }
+        inside && /^```(bash|csharp|xml)$/ { found = (++count == number) }
         END { exit !found }' "$repository/$1" || fail "$1 has no example ${3:-1} in the section '$2'"
 }
 
@@ -156,6 +156,21 @@ public sealed class DashboardTests
     }
 }
 END
+dotnet test >"$log"
+printed 'Passed: +1,'
+
+# CI has only a clone of that project: neither the user's package source, nor the packages that the user has restored.
+git init -q
+dotnet new gitignore >"$log"
+run docs/ci.md "Get the packages"
+example docs/ci.md "Get the packages" 2 >nuget.config
+git add .
+git -c user.name=check -c user.email=check@nomad.example commit -q -m "Add the tests"
+cd ~
+dotnet nuget remove source nomadnodes >"$log"
+rm -rf nomadnodes-packages .nuget/packages/nomadnodes*
+git clone -q Dashboard ci
+cd ci
 dotnet test >"$log"
 printed 'Passed: +1,'
 echo "install: the manual's commands work for a new user"

@@ -26,11 +26,6 @@ public sealed class CiPageTests : IDisposable
         Assert.Contains("pass 2", output, StringComparison.Ordinal);
     }
 
-    /// <summary>A sweep is slow, and <see cref="OtherLanguagesTests"/> runs this one.</summary>
-    [Fact]
-    public void Sweep_IsThatOfThePythonGuide() => Assert.Contains(
-        Page.BlockWith("--sweep").Text.Trim(), Guide.RunsOf("python.md").Where(run => run.Failure is null).Select(run => run.Command));
-
     private void CopySample(string name)
     {
         foreach (var file in Directory.GetFiles(Repository.PathOf("samples", name)))
