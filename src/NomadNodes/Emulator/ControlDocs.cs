@@ -2,7 +2,10 @@ using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The parts of the API document that all emulator paths share. docs/control-api.md has their common rules.</summary>
+/// <summary>
+/// The parts of the API document that all control endpoints share. A description links to a section of the manual as a page of docs/
+/// does: <c>[selectors](control-api.md#selectors)</c>.
+/// </summary>
 internal static class ControlDocs
 {
     public static readonly ParameterDoc Secrets = ParameterDoc.Switch(
@@ -10,11 +13,12 @@ internal static class ControlDocs
         "Whether to include the secrets of nodes, tokens and auth methods, and the items of variables. The default is false.",
         "false");
 
-    public static readonly ParameterDoc NodeId = ParameterDoc.Path("id", "The node's ID, in full.", "f7476465-4d6e-c0de-26d0-e383c49be941");
+    public static readonly ParameterDoc NodeId =
+        ParameterDoc.Path("id", "The full ID of the node.", "f7476465-4d6e-c0de-26d0-e383c49be941");
 
     public static ResponseDoc Rejected => new(
         403,
-        "The caller may not use the control API",
+        "The caller is not allowed to use the control API",
         ResponseDoc.Json,
         new Example("""{"Errors": ["The control API accepts requests from this machine only."]}""", typeof(ErrorsResponse)))
     {

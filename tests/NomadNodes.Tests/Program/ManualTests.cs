@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using NomadNodes.Tests.OpenApi;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program;
@@ -124,6 +125,29 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     }
 
     [Fact]
+    public async Task EveryLinkOfTheApiDocument_LeadsToAPageAndItsHeading()
+    {
+        // The Swagger page has all descriptions of the API document, and adds a few.
+        var links = LinksToPages().Matches(PageOperation.Document.GetRawText());
+        Assert.NotEmpty(links);
+
+        List<string> dead = [];
+        foreach (var link in links.Select(link => link.Groups[1].Value).Distinct())
+        {
+            var parts = link.Split('#');
+            var page = parts[0].Replace("/_emulator/docs/", Start + "docs/", StringComparison.Ordinal);
+            var exists = Pages().Contains(page)
+                && (parts is [_] || (await _client.GetStringAsync(page)).Contains($"id=\"{parts[1]}\"", StringComparison.Ordinal));
+            if (!exists)
+            {
+                dead.Add(link);
+            }
+        }
+
+        Assert.True(dead.Count == 0, $"Correct these links in the …Docs files, and run build/renew.sh:\n{string.Join('\n', dead)}");
+    }
+
+    [Fact]
     public async Task EveryTable_IsConverted()
     {
         foreach (var page in Pages())
@@ -185,6 +209,9 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 
     [GeneratedRegex(@"\]\(((?:\.\./)?[\w-]+\.md)\)")]
     private static partial Regex MarkdownLinks();
+
+    [GeneratedRegex(@"\]\(([^)\s]*\.md[^)\s]*)\)")]
+    private static partial Regex LinksToPages();
 
     [GeneratedRegex("<code class=\"file\"[^>]*>([^<]*)")]
     private static partial Regex Files();

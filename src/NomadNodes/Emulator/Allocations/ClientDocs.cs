@@ -6,17 +6,20 @@ namespace NomadNodes.Emulator;
 internal static class ClientDocs
 {
     public static readonly EndpointDoc Move = ControlDocs.Node(
-        "Advance the allocations of a node by one step",
-        "run: pending allocations become running and healthy. stop: allocations that should stop become complete. "
-            + "set: all allocations of a job on the node that have not ended report the ClientStatus. Index is 0 if nothing changed.",
+        "Start, stop or fail the allocations of a node",
+        "The call performs one step of the node's client, for tests with a [manual simulation](clients.md#manual-simulation). `Index` is 0 "
+            + "if nothing has changed. The call returns 400 while the node is down or disconnected.",
         new BodyDoc("The step.", new Example("""{"Step": "set", "Job": "webapp", "ClientStatus": "failed"}""", typeof(ClientRequest))),
         ControlDocs.Index("Done.")) with
     {
         Details = """
-            * The call is for tests with `Simulation:Mode` `manual`. It returns 400 while the node is down or disconnected.
-            * `run` reports health only where a drain or a deployment waits for it.
-            * `set` takes `pending`, `running`, `complete`, `failed`, `lost` or `unknown`. It also applies to lost allocations, and reports
-              no health.
+            `Step` has one of these values:
+
+            * `run` makes the pending allocations running and healthy. It reports their health only if a drain or a deployment is waiting
+              for it.
+            * `stop` completes the allocations that Nomad has marked to stop.
+            * `set` reports the `ClientStatus` for all allocations of the `Job` on the node that have not finished, and for its lost
+              allocations. The status is `pending`, `running`, `complete`, `failed`, `lost` or `unknown`. This step reports no health.
             """,
     };
 }

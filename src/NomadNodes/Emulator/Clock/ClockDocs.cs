@@ -9,10 +9,10 @@ internal static class ClockDocs
 
     public static readonly EndpointDoc Show = ControlDocs.Call(
         "Show the cluster's clock",
-        "Mode is real, scaled or manual, or provider if the clock follows the TimeProvider of a .NET test.",
+        "`Mode` is `real`, `scaled` or `manual`. It is `provider` if the [clock](time.md) follows the `TimeProvider` of a .NET test.",
         null,
         ControlDocs.Response(
-            "The clock. Next is the next due time. Elapsed never goes back. ResetUnixMs is the Unix time that a reset would set.",
+            "The clock. Next is the time of the next event. Elapsed never decreases. ResetUnixMs is the Unix time that a reset would set.",
             """
             {"Mode": "manual", "Scale": 1, "Now": "2026-01-01T00:00:00+00:00", "Next": null, "Elapsed": "0s", "Waits": "real",
              "ResetUnixMs": 1767225600000}
@@ -20,38 +20,41 @@ internal static class ClockDocs
 
     public static readonly EndpointDoc Change = ControlDocs.Call(
         "Set the clock",
-        "Members that are left out do not change. The clock advances to a later Now. An earlier Now is rejected with 400. "
-            + "A reset restores the server's settings.",
+        "A field that you omit does not change. If `Now` is later than the current time, the clock advances to it. If it is earlier, the "
+            + "call returns 400. A reset returns the clock to the settings of the server.",
         new BodyDoc(
-            "How time passes: real, scaled (Scale times faster) or manual.",
+            "Mode is real, scaled or manual. A scaled clock runs Scale times faster than real time.",
             new Example("""{"Mode": "scaled", "Scale": 60}""", typeof(ClockRequest))),
         ControlDocs.Response("The clock, and the cluster's index.", Changed),
         "Mode: 'fast' is not one of real, scaled, manual.") with
     {
         Details = """
-            * `Waits` says which time ends a blocking query: `real`, or `virtual` for the cluster's clock. With `virtual`, the delays of
-              fault rules and the empty lines of new event streams follow that clock, too.
-            * With `virtual`, add `RealTimeAfter`, such as `10s`, if a test can wait for a blocked service without moving the clock. A
-              blocking query then also ends when the clock has stood still for its `wait` in real time, and for at least that long.
-            * If the clock follows the `TimeProvider` of a .NET test, changes return 409.
+            * `Waits` is `real` or `virtual`. With `virtual`, the `wait` of blocking queries, the delays of fault rules, and the empty lines
+              of new event streams [follow the cluster's clock](control-api.md#what-follows-the-clock).
+            * With `virtual`, add `RealTimeAfter`, such as `10s`, if a test can wait for a blocked service without advancing the clock. A
+              blocking query then also returns when the clock has not advanced for its `wait` in real time, and for at least
+              `RealTimeAfter`.
+            * If the clock follows the `TimeProvider` of a .NET test, a change returns 409.
             """,
     };
 
     public static readonly EndpointDoc Advance = ControlDocs.Call(
         "Advance the clock",
-        "Everything that is due until then happens in order and is complete when the call returns. 0s completes what is due now.",
-        new BodyDoc("A duration, such as 500ms, 90s or 1h30m.", new Example("""{"By": "90s"}""", typeof(AdvanceRequest))),
+        "All events that are due within the span happen in their order, and are complete when the call returns. An "
+            + "[advance](time.md#advance-the-clock) by 0s completes the events that are already due.",
+        new BodyDoc("By is a duration, such as 500ms, 90s or 1h30m.", new Example("""{"By": "90s"}""", typeof(AdvanceRequest))),
         ControlDocs.Response("The clock, and the cluster's index.", Changed),
         "By: 'soon' is not a valid duration. Use 500ms, 90s or 1h30m.") with
     {
         Details = """
-            * `By` is at most 87840h, and the clock ends in the year 2250. `{"To": "next"}` advances to the next due time, by at most `By`.
-            * The clock goes from one due time to the next, and completes and saves all work there. The phases of an election and of a lost
-              quorum are due times, too.
-            * Blocking queries that wake get their result at that time. Requests that have waited for a leader run in the order of their
-              arrival.
-            * A running clock pauses during the call. Calls run one after another. If the client disconnects, the clock stays at the time
-              that it has reached.
+            * `By` can be up to 87840h, and the clock cannot go beyond the year 2250.
+            * `{"To": "next"}` advances the clock to the next event, but by no more than `By`.
+            * The clock moves from one event to the next. At each event, the server completes and saves all work. The phases of an election
+              and of a lost quorum are also events.
+            * A blocking query that wakes up gets its result at the time of that event. Requests that have waited for a leader run in the
+              order of their arrival.
+            * A running clock pauses during the call. Concurrent calls run one after another. If the client disconnects, the clock stays at
+              the time that it has reached.
             """,
     };
 }

@@ -8,13 +8,17 @@ internal static class ClusterDocs
     private const string One = """{"Name": "suite-1", "Host": "suite-1.localhost:4646", "Address": "http://suite-1.localhost:4646"}""";
 
     public static readonly EndpointDoc List = ControlDocs.Call(
-        "List the clusters besides the default one", "", null, ControlDocs.Response("By name.", $$"""{"Clusters": [{{One}}]}"""));
+        "List the additional clusters",
+        "The list does not contain the default cluster.",
+        null,
+        ControlDocs.Response("The clusters, sorted by name.", $$"""{"Clusters": [{{One}}]}"""));
 
     public static readonly EndpointDoc Add = Named(
         "Create a cluster",
-        "It is in memory and has its own state, clock and events. Send requests to its Host, or name it in the header X-Emulator-Cluster. "
-            + "With a Port (0 is any free one), it also has an Address that needs neither. "
-            + "Members that are left out have the values of the server's settings. " + ResetDocs.VersionRule,
+        "An [additional cluster](ci.md#run-suites-in-parallel) is kept in memory, and has its own state, clock and events. Send requests "
+            + "to its `Host`, or send its name in the header `X-Emulator-Cluster`. With a `Port`, the cluster also "
+            + "has an `Address` that needs neither. The port 0 selects a free port. A field that you omit has the "
+            + "value from the settings of the server. " + ResetDocs.VersionRule,
         ControlDocs.Response("The cluster is ready.", One),
         "The cluster 'suite-1' exists already.",
         409,
@@ -27,19 +31,19 @@ internal static class ClusterDocs
     {
         Details = """
             * A name has up to 63 letters, digits and hyphens. The setting `Control:MaxClusters` limits the number of clusters.
-            * The body has the members of a reset, a `Port`, and a `Clock` whose `Now` is the start of a manual clock. A reset of the
+            * The body has the fields of a reset, a `Port`, and a `Clock` whose `Now` is the start time of a manual clock. A reset of the
               cluster returns to these values.
-            * A `Port` that is in use returns 409. Without a `Port`, `Address` is `http://` and the `Host`.
-            * The header takes precedence over the host, and a request that names an unknown cluster gets 404. The host works with or
-              without a port. Every other host is the default cluster, also one of the `Control:Hosts`.
+            * If the `Port` is in use, the call returns 409. Without a `Port`, the `Address` is `http://` followed by the `Host`.
+            * The header takes precedence over the host name, and a request that names an unknown cluster gets 404. The host name works with
+              or without a port. Every other host name selects the default cluster, including the names in `Control:Hosts`.
             * In the log, the `debug` lines of a cluster begin with its name.
             """,
     };
 
     public static readonly EndpointDoc Remove = Named(
         "Remove a cluster",
-        "Its blocking queries return and its event streams end first.",
-        ControlDocs.Response("Removed.", """{"Name": "suite-1"}"""),
+        "Before the server removes the cluster, its blocking queries return and its event streams close.",
+        ControlDocs.Response("The cluster was removed.", """{"Name": "suite-1"}"""),
         "The cluster 'suite-1' does not exist. There are no clusters.",
         404);
 

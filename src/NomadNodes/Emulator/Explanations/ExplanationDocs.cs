@@ -5,11 +5,12 @@ namespace NomadNodes.Emulator;
 /// <summary>The API document of the endpoint that explains a timeout.</summary>
 internal static class ExplanationDocs
 {
-    public static readonly EndpointDoc Show = new("Explain why a test still waits")
+    public static readonly EndpointDoc Show = new("Explain why a test is waiting")
     {
-        Description = "Add the Text to the message of a timeout. It names the condition of the server, failed and open requests, "
-            + "the jobs and drains that wait, with their reasons, the warnings and the hints. The other members have the same as data.",
-        Parameters = [ParameterDoc.Text("about", "The ID of a job or a node that is listed first.", "web")],
+        Description = "Add the field `Text` to the message of a [timeout](troubleshooting.md#the-test-times-out). It describes the "
+            + "condition of the server, the failed and open requests, the jobs and drains that are waiting and their reasons, the warnings "
+            + "and the hints. The other fields have the same information as data.",
+        Parameters = [ParameterDoc.Text("about", "The ID of a job or a node that the explanation lists first.", "web")],
         Responses =
         [
             ControlDocs.Response("The explanation.", new Example(
@@ -19,16 +20,22 @@ internal static class ExplanationDocs
             ControlDocs.Rejected,
         ],
         Details = """
-            * The `Text` shows five elements of each list. It ends with the drains of clutter and the failure of a sweep.
-            * `Errors` has the parts of the server that have failed.
+            * `Text` shows up to five elements of each list. It ends with the drains that clutter has added, and the failure of a sweep.
+            * `Errors` lists the parts of the server that have failed.
             * `PlannedFailure` is the `Run` of `PUT /_emulator/sweep`, or null.
-            * `Disturbances` has the last 200 applied fault rules, changes of the condition, interrupts, restarts and restores as Nomad.
-            * `Requests` is null if the journal is off. Repetitions of a request are one element with a `Count`. `Stale` has the stale reads
-              while the server was behind. `GaveUpAfter` is the `Sequence` of a failed request after which the service has become silent.
-              `Ended` has the streams that the server has ended and the blocking queries that have failed, if none has followed them.
-            * `Jobs` has the jobs that lack allocations, or whose deployment has not succeeded. `MissedBy` has the lists that the service
-              has read only for other namespaces.
-            * `Drained` has the nodes that are still ineligible since a complete drain, with the jobs that run or stop on them.
+            * `Disturbances` lists the last 200 injected failures. These are applied fault rules, changes of the condition, interrupted
+              watches, restarts, and restores with `AsNomad`.
+            * `Jobs` lists the jobs that lack allocations, or whose deployment has not succeeded. The `MissedBy` of a job names the lists
+              that your service has read only for other namespaces.
+            * `Drained` lists the nodes that are still ineligible after a complete drain, with the jobs that are running or stopping on
+              them.
+
+            `Requests` is null if the journal is off. It shows the repetitions of a request as one element with a `Count`.
+
+            * `Stale` lists the stale reads that arrived while the server was lagging behind.
+            * `GaveUpAfter` is the `Sequence` of a failed request after which your service has stopped sending requests.
+            * `Ended` lists the streams that the server has closed and the blocking queries that have failed, if your service has not opened
+              them again.
             """,
     };
 }

@@ -10,40 +10,46 @@ internal static class HistoryDocs
         typeof(HistoryView)));
 
     public static readonly EndpointDoc Read = ControlDocs.Call(
-        "Show the history of the run",
-        "What has happened since the start, the last reset or the last DELETE: the most nodes that drained at once, "
-            + "the fewest running allocations of each task group, and the changes of nodes and node pools.",
+        "Show the history of the cluster",
+        "The history covers the time since the start, the last reset or the last DELETE. It has the highest number of nodes that were "
+            + "draining at the same time, the lowest number of running allocations of each task group, and the changes of nodes and node "
+            + "pools. The [history checks](checks.md#history) use this data.",
         null,
         History) with
     {
         Details = """
-            `Peaks` has the time and the nodes of each `MostDraining`. `Groups` has each task group; of removed jobs, the newest 10,000
-            stay.
+            `Peaks` has the time and the nodes for each value of `MostDraining`.
 
-            * `Count` is the group's count. For batch and system jobs, it is the number of allocations that have not ended. `TimeBelow` is
-              the time with fewer running allocations.
-            * `Lowest` is the fewest running allocations after all of the group had first been running, or null. An allocation that
-              should stop does not count, so stopping the job makes it 0.
-            * `LowestAt` is the first such moment. It has the open `Drains`, and the `Causes`: the drains and lost nodes that stopped the
-              missing allocations.
+            `Groups` lists each task group. Of the groups of removed jobs, it keeps the newest 10,000. A group has these fields:
 
-            `Changes` has the newest `History:Capacity` changes, oldest first. `Dropped` counts the others. One write can be several
-            changes.
+            * `Count` is the count of the group. For batch and system jobs, it is the number of allocations that have not finished.
+            * `TimeBelow` is how long the group had fewer running allocations than `Count`.
+            * `Lowest` is the lowest number of running allocations since all allocations of the group were running for the first time.
+              Before that time, it is null. An allocation that Nomad has marked to stop does not count, so `Lowest` becomes 0 if you stop
+              the job.
+            * `LowestAt` describes the first moment with that number. Its `Drains` are the drains that were in progress. Its `Causes` are
+              the drains and the lost nodes that stopped the missing allocations.
 
-            * For the `Kind` `node`, `Change` is `registered`, `removed`, `drain-started`, `drain-updated`, `drain-completed`,
-              `drain-canceled`, `eligible`, `ineligible`, a status such as `down`, or else `updated`.
-            * For `pool`, it is `created`, `updated` or `deleted`. For `cluster`, it is `restarted`, or `restored` for a snapshot or an
-              import.
-            * `removed` has `Drained`: whether the node's last drain was complete, and it has not been eligible since. The drain can be
-              older than the history.
-            * `drain-completed` has `EndedBy`: `itself`, `force`, or `deadline` with the requested `Deadline`.
-            * `Request` has caused the change. It has a `Sequence` if it is in the journal, and is null if the cluster acted by itself.
+            `Changes` lists the newest changes, oldest first. The setting `History:Capacity` limits their number, and `Dropped` counts the
+            older ones. One write can cause several changes.
 
-            After a restore, the extremes stay, and the history follows the restored drains and groups. A group that had not run complete in
-            the snapshot, or has not started in an imported state, counts when it is complete.
+            * If `Kind` is `node`, then `Change` is `registered`, `removed`, `drain-started`, `drain-updated`, `drain-completed`,
+              `drain-canceled`, `eligible`, `ineligible`, or a status such as `down`. Any other change is `updated`.
+            * If `Kind` is `pool`, then `Change` is `created`, `updated` or `deleted`.
+            * If `Kind` is `cluster`, then `Change` is `restarted`, or `restored` for a snapshot or an import.
+            * The change `removed` has the field `Drained`. It is true if the last drain of the node was complete, and the node has not been
+              eligible since then. That drain can be older than the history.
+            * The change `drain-completed` has the field `EndedBy`, which is `itself`, `force` or `deadline`. With `deadline`, it also has
+              the requested `Deadline`.
+            * `Request` is the request that caused the change. It has a `Sequence` if it is in the journal. It is null if the cluster made
+              the change by itself.
+
+            A restore keeps the highest and lowest numbers, and the history continues with the restored drains and groups. A group counts
+            only from the moment when all its allocations are running if it had not reached that point in the snapshot, or has not started
+            in an imported state.
             """,
     };
 
     public static readonly EndpointDoc Clear = ControlDocs.Call(
-        "Begin the history again", "It begins with the present state, including its open drains.", null, History);
+        "Clear the history", "The new history starts with the current state, including the drains that are in progress.", null, History);
 }

@@ -6,10 +6,11 @@ namespace NomadNodes.Emulator;
 internal static class DrainDocs
 {
     public static readonly EndpointDoc List = ControlDocs.Call(
-        "List the drains and what they wait for",
-        "A drain is Stuck if only its deadline or a change of the cluster ends it.",
+        "List the drains, and explain why they are waiting",
+        "`Stuck` is true if a drain can complete only at its deadline, or after a change of the cluster. See "
+            + "[the drain never completes](troubleshooting.md#the-drain-never-completes).",
         null,
-        ControlDocs.Response("The drains that have not ended.", new Example(
+        ControlDocs.Response("The drains that are in progress.", new Example(
             """{"Drains": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Deadline": "2026-01-01T01:00:00+00:00", "Stuck": true, "WaitsFor": ["web: no node for the replacement, exhausted: cpu (1)"]}]}""",
             typeof(DrainList))));
 }

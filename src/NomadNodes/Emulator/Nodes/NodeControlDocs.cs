@@ -4,181 +4,211 @@ using NomadNodes.Nodes;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The API document of the endpoints that act as the client of a node.</summary>
+/// <summary>The API document of the endpoints that act as the agent of a node.</summary>
 internal static class NodeControlDocs
 {
     // Another node of the demo cluster, so that the other examples still work afterwards.
     private const string SpareNode = "787796f7-c28d-76f4-f9e4-ee3488a175a2";
 
-    private const string ByService = "ByService is true if the tested service has ordered this, and false if it is the test's own trouble. "
-        + "It decides whether the end of a busy machine gets the warning removed-while-running.";
+    private const string ByService = "ByService is true if your service has requested the call, and false if the test injects a failure.";
 
     private const string View =
         """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
 
     public static readonly EndpointDoc Show = ControlDocs.Node(
-        "Show how a node's client behaves",
-        "Whether it is silent, whether the server can reach it, and when it sent its last heartbeat. A machine that has not joined has "
-            + "the Status booting, JoinsAt and its Node. One that reboots has JoinsAt, too. ReadyAt is there until the boot ends.",
+        "Show the state of a node's agent",
+        "The response shows whether the agent's heartbeats are stopped (`Silent`), whether the server can reach the agent, and when it "
+            + "sent its last heartbeat. A machine that has not joined yet has the `Status` `booting`, and the fields `JoinsAt` and `Node`. "
+            + "A machine that is rebooting also has `JoinsAt`. `ReadyAt` is present until the boot is complete.",
         null,
-        ControlDocs.Response("The client.", View)) with
+        ControlDocs.Response("The state of the agent.", View)) with
     {
         Details = """
-            The behaviour of an agent is not part of the stored state. The removal of the node clears it, and so does a purge, unless the
-            node joins again.
+            The behaviour of an agent is not part of the stored state. The server clears it when you remove the node. A purge also clears
+            it, unless the node joins again.
             """,
     };
 
     public static readonly EndpointDoc Status = ControlDocs.Node(
-        "Report a node's status",
-        "Index is 0 if the node had this status already.",
-        new BodyDoc("initializing, ready, down or disconnected.", new Example("""{"Status": "ready"}""", typeof(StatusRequest))),
+        "Set a node's status",
+        "The call [reports a status](add-and-fail-nodes.md#take-a-node-down) in place of the agent. `Index` is 0 if the node already had "
+            + "this status.",
+        new BodyDoc(
+            "Status is initializing, ready, down or disconnected.", new Example("""{"Status": "ready"}""", typeof(StatusRequest))),
         ControlDocs.Index("Done.")) with
     {
         Details = """
-            Nomad's rules apply. `ready` after `disconnected` becomes `initializing`, and a change from `down` adds the event `Node
-            reregistered by heartbeat`. A node with live allocations stays `initializing` until its client has reported on one of them.
+            Nomad's rules apply. If you report `ready` for a `disconnected` node, it becomes `initializing`. A change from `down` adds the
+            event `Node reregistered by heartbeat`. A node with live allocations stays `initializing` until its client has reported the
+            status of one of them.
             """,
     };
 
     public static readonly EndpointDoc Events = ControlDocs.Node(
-        "Report node events",
-        "An event without a Timestamp gets the current time.",
+        "Add events to a node",
+        "The body is a list of events. A node keeps its newest ten events.",
         new BodyDoc(
             "A list of events.",
             new Example("""[{"Message": "disk full", "Subsystem": "Storage", "Details": {"volume": "data"}}]""", typeof(NodeEvent))),
         ControlDocs.Index("Done.")) with
     {
         Details = """
-            `Message` is required, and can be empty only beside `Details`. A node keeps its newest ten events.
+            An event has these fields:
+
+            * `Message` is required. It can be an empty string only if the event has `Details`.
+            * `Subsystem` names the source of the event, such as `Driver` or `Storage`.
+            * `Details` is an object whose values are strings.
+            * `Timestamp` is the time of the event. The default is the current time.
             """,
     };
 
     public static readonly EndpointDoc Heartbeat = ControlDocs.Node(
         "Send a heartbeat",
-        "The node becomes ready, as after the heartbeat of a real client. Returns 409 for a silent node.",
+        "The node becomes ready, as after the [heartbeat](clients.md#heartbeats) of a real agent. The call returns 409 if the heartbeats "
+            + "of the node are stopped.",
         new BodyDoc("An empty object or no body.", "{}", Required: false),
         ControlDocs.Index("Done."));
 
     public static readonly EndpointDoc Expire = ControlDocs.Node(
-        "Expire a node's heartbeat",
-        "The node goes down now, as if no heartbeat had arrived within its TTL.",
+        "Make a node miss a heartbeat",
+        "The node [goes down at once](add-and-fail-nodes.md#miss-one-heartbeat), as if no heartbeat had arrived within its TTL.",
         new BodyDoc("An empty object or no body.", "{}", Required: false),
         ControlDocs.Index("Done.")) with
     {
         Details = """
-            The node gets the event `Node heartbeat missed` and, if it was in contact, `LastMissedHeartbeatIndex`. The call returns after
-            the scheduler has handled its allocations. For a node that is down, it writes nothing.
+            The node gets the event `Node heartbeat missed`. If it was in contact with the server, it also gets a
+            `LastMissedHeartbeatIndex`. The call returns after the scheduler has handled the allocations of the node. If the node is already
+            down, the call writes nothing.
             """,
     };
 
     public static readonly EndpointDoc Silence = ControlDocs.Node(
         "Stop or resume a node's heartbeats",
-        "A silent node goes down when its TTL is over.",
-        new BodyDoc("Silent or not.", new Example("""{"Silent": true}""", typeof(SilenceRequest))),
-        ControlDocs.Response("The client.", View)) with
+        "A node without [heartbeats](clients.md#heartbeats) goes down after its TTL plus the grace time.",
+        new BodyDoc(
+            "Silent is true to stop the heartbeats, and false to resume them.",
+            new Example("""{"Silent": true}""", typeof(SilenceRequest))),
+        ControlDocs.Response("The state of the agent.", View)) with
     {
         Details = """
-            The TTL counts from the silence, or from the node's last status report or registration. `Reachable` does not change, and a test
-            can still report a status and events. A reported status outlasts the silence. `false` starts a terminated machine.
+            * The TTL counts from this call, or from the last status report or registration of the node.
+            * `Reachable` does not change, and a test can still report a status and events. A status that the test has reported stays after
+              the heartbeats resume.
+            * `{"Silent": false}` also starts a terminated machine.
             """,
     };
 
     public static readonly EndpointDoc Reachable = ControlDocs.Node(
-        "Make a node's client reachable or unreachable",
-        "Requests that the server forwards to an unreachable client fail.",
-        new BodyDoc("Reachable or not.", new Example("""{"Reachable": false}""", typeof(ReachableRequest))),
-        ControlDocs.Response("The client.", View));
+        "Make a node reachable or unreachable",
+        "While a node is [unreachable](add-and-fail-nodes.md#make-a-node-unreachable), the requests that the server forwards to its client "
+            + "fail.",
+        new BodyDoc("Reachable is true or false.", new Example("""{"Reachable": false}""", typeof(ReachableRequest))),
+        ControlDocs.Response("The state of the agent.", View));
 
     public static readonly EndpointDoc Usage = ControlDocs.Node(
-        "Set the usage of a node's machine",
-        "GET /v1/client/stats and the metrics report it. A member that is left out is simulated.",
-        new BodyDoc("Shares from 0 to 1.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(UsageRequest))),
+        "Set the resource usage that a machine reports",
+        "`GET /v1/client/stats` and the metrics report this usage. If you omit a field, the server simulates its value.",
+        new BodyDoc(
+            "Cpu, Memory and Disk are shares between 0 and 1.",
+            new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(UsageRequest))),
         ControlDocs.Response("The usage.", new Example("""{"Cpu": 0.9, "Memory": 0.5, "Disk": 0.25}""", typeof(HostUsage)))) with
     {
         Details = """
-            `{}` undoes the call. The scheduler ignores the usage.
+            Send `{}` to return to the simulated usage. The scheduler ignores the usage.
             """,
     };
 
     public static readonly EndpointDoc Terminate = ControlDocs.Node(
-        "End a node's machine",
-        "A node that has joined becomes silent and unreachable, and goes down when its TTL is over. A machine that boots never joins.",
+        "Terminate a node's machine",
+        "The call [turns the machine off](clients.md#turn-a-machine-off). Its agent stops sending heartbeats and becomes unreachable, and "
+            + "the node goes down after its TTL plus the grace time. A machine that has not joined yet never joins.",
         new BodyDoc(ByService, new Example("""{"ByService": false}""", typeof(TerminateRequest)), Required: false),
         ControlDocs.Index("Done.")) with
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
         Details = """
-            The machine stays off through a restart of the server and a restore as Nomad. `reboot`, a registration, and `silence` with
-            `false` start it.
+            * The machine stays off after a restart of the server, and after a restore with `AsNomad`. To start it, reboot it, register its
+              node again, or send `{"Silent": false}` to `silence`.
+            * `ByService` determines whether turning off a busy machine
+              [causes the warning `removed-while-running`](control-api.md#terminating-a-node-that-runs-jobs).
             """,
     };
 
     public static readonly EndpointDoc Reboot = ControlDocs.Node(
         "Reboot a node's machine",
-        "The machine is off for JoinAfter, such as 90s. Then its node is initializing for ReadyAfter, and then ready. It keeps its ID, "
-            + "name, pool, metadata and eligibility. Meta replaces its static metadata, and ExtraAttributes are added to its attributes.",
+        "The call [turns the machine off and on again](clients.md#reboot-a-machine). The machine is off for `JoinAfter`. Its node is then "
+            + "`initializing` for `ReadyAfter`, and `ready` afterwards. `Meta` replaces the static metadata of the node, and "
+            + "`ExtraAttributes` are added to its attributes.",
         new BodyDoc(
-            "The times of the boot, the new static metadata, the changed attributes, and ByService. All are optional. " + ByService,
+            "All fields are optional. " + ByService,
             new Example(
                 """{"JoinAfter": "90s", "ReadyAfter": "10s", "ExtraAttributes": {"kernel.version": "6.12"}, "ByService": false}""",
                 typeof(RebootRequest)),
             Required: false),
-        ControlDocs.Response("The client.", View)) with
+        ControlDocs.Response("The state of the agent.", View)) with
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
         Details = """
-            * Each time is at most 8760h. A missing one is 0s.
-            * The node goes down if the machine is off for longer than its TTL. Otherwise, it keeps its allocations and its drain, and their
-              tasks start again.
-            * The call also starts a machine that is off, and begins a boot anew. It ends an earlier `silence` and `reachable`.
-            * If the node is purged or collected while the machine reboots, it joins as a new node.
+            * `JoinAfter` and `ReadyAfter` can each be up to 8760h. Their default is 0s.
+            * The call also starts a machine that is off. If the machine is booting, its boot starts again.
+            * If the node is purged or garbage-collected during the reboot, it joins as a new node.
+            * `ByService` determines whether turning off a busy machine
+              [causes the warning `removed-while-running`](control-api.md#terminating-a-node-that-runs-jobs).
             """,
     };
 
     public static readonly EndpointDoc Remove = ControlDocs.Node(
-        "Remove a node", "Its client does not register again. A machine that boots never joins.", null, ControlDocs.Index("Done.")) with
+        "Remove a node",
+        "The call [removes the node together with its machine](add-and-fail-nodes.md#remove-a-node), so the node does not register again. "
+            + "A machine that has not joined yet never joins.",
+        null,
+        ControlDocs.Index("Done.")) with
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
     };
 
-    public static readonly EndpointDoc Register = new("Register nodes, as their clients would")
+    public static readonly EndpointDoc Register = new("Register nodes, as their agents would")
     {
-        Description = "One node, a list, or an object with Nodes and Fill. Either all nodes register or none. ID, Name, Datacenter and "
-            + "SecretID are generated if they are left out. With Fill, so are the attributes and resources of a typical machine. A "
-            + "node's Attributes replace the generated ones, and its ExtraAttributes are added to them. With "
-            + "JoinAfter and ReadyAfter, such as 90s, a new node is absent, then initializing, and then ready.",
+        Description = "The body is one node, a list of nodes, or an object with the fields `Nodes` and `Fill`. If one node is not valid, "
+            + "none is registered. The server generates a missing `ID`, `Name`, `Datacenter` or `SecretID`. [`Fill`](control-api.md#nodes) "
+            + "adds the drivers, resources and attributes of a typical machine. The `Attributes` of a node replace the generated ones, and "
+            + "its `ExtraAttributes` are added to them.",
         Body = new BodyDoc(
             "The nodes.",
             new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),
         Responses =
         [
             ControlDocs.Response(
-                "Registered. Index is that of the last node.",
+                "The nodes were registered. Index is the index of the last node.",
                 """{"Index": 22, "Nodes": [{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "SecretID": "46b6f5b4-0d4c-4b0b-9a58-6a1c5f1d4f11"}]}"""),
             ControlDocs.Invalid("Nodes[0].Status: 'up' is not one of initializing, ready, down, disconnected."),
             ControlDocs.Rejected,
         ],
         Details = """
-            * The body can be the output of the API or of the `nomad` command. Without `Fill`, other missing members stay missing, and
-              `Status` is `initializing`.
-            * Each node gets its own index: first the nodes with a `CreateIndex`, in that order, then the others in the order of the list.
-            * `Fill` can also be a member of a single node. It gives each of a node's `HostNetworks` an address, unless the node has
-              `NodeResources`. Networks with the same `CIDR` and `Interface` share one.
-            * What `Fill` adds depends only on the node's ID. Numbered IDs get different loopback addresses; among thousands of random ones,
-              two can get the same.
-            * A known node keeps its status, eligibility, drain, events, `CreateIndex` and the metadata that was set at run time, as in
-              Nomad. Its `SecretID` cannot change. If its machine is off, the machine starts, and the node becomes ready.
+            * The body can be the output of Nomad's API or of the `nomad` command. Without `Fill`, other missing fields stay missing. The
+              default `Status` is `initializing`.
+            * Each node gets a separate index. The nodes with a `CreateIndex` come first, in the order of that field. The others follow in
+              the order of the list.
+            * A single node can also have the field `Fill`. `Fill` gives an address to each of the `HostNetworks` of a node, unless the node
+              has `NodeResources`. Networks with the same `CIDR` and `Interface` share one address.
+            * The values that `Fill` adds depend only on the ID of the node. Numbered IDs get different loopback addresses. Among thousands
+              of random IDs, two can get the same address.
+            * If you [register a known node again](clients.md#restart-an-agent), it keeps its status, eligibility, drain, events,
+              `CreateIndex`, and the metadata that was set at run time, as in Nomad. Its `SecretID` cannot change. If its machine is off,
+              the machine starts, and the node becomes ready.
             * The call rejects an ID that is a duplicate or not a UUID, an unknown `Status` or `SchedulingEligibility`, a pool name that is
               `all` or not valid, and null in a list or map of objects.
 
-            `JoinAfter` and `ReadyAfter` are at most 8760h. Each node can have its own.
+            With `JoinAfter` and `ReadyAfter`, a machine [takes time to boot](clients.md#machines-that-boot). Each duration can be up to
+            8760h, and each node can have its own values.
 
-            * With them, a known node whose machine runs gets 409, and a `Status` other than `ready` gets 400.
-            * Before a node has joined, another registration replaces it and its times. Without times, it joins at once. `status`,
-              `heartbeat` and `expire` return 409 until then. Afterwards, their status takes the place of `ready`.
-            * A boot is not part of the stored state. After an import, or a new start of the process, an `initializing` node keeps this
-              status.
+            * With these fields, the call returns 409 for a known node whose machine is running, and 400 for a `Status` other than `ready`.
+            * If you register a node again before it has joined, the new request replaces the node and its durations. If the new request has
+              no durations, the node joins at once.
+            * The endpoints `status`, `heartbeat` and `expire` return 409 until the node has joined. If you call them later during the boot,
+              the node gets their status instead of `ready`.
+            * A boot is not part of the stored state. After an import, or after a new start of the process, an `initializing` node keeps
+              that status.
             """,
     };
 }

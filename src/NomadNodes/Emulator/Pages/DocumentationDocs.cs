@@ -6,14 +6,14 @@ namespace NomadNodes.Emulator;
 internal static class DocumentationDocs
 {
     public static readonly EndpointDoc List = ControlDocs.Call(
-        "List the pages of the documentation",
-        "An HTML page with links.",
+        "List the pages of the manual",
+        "The response is an HTML page with a link to each page of the manual.",
         null,
         new ResponseDoc(200, "The pages.", "text/html", "<ul>…</ul>"));
 
     public static readonly EndpointDoc Show = ControlDocs.Named(
-        "Read a page of the documentation",
-        "Markdown as plain text. The program nomadnodes sends browsers to the same page in HTML.",
+        "Read a page of the manual",
+        "The response is Markdown as plain text. The program nomadnodes redirects browsers to the same page in HTML.",
         "The page's name.",
         "control-api.md",
         new ResponseDoc(200, "The page.", ResponseDoc.PlainText, "# The control API"),

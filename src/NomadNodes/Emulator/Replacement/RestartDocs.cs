@@ -9,13 +9,15 @@ internal static class RestartDocs
         ControlDocs.Response("The number of restarts.", new Example("""{"Restarts": 1}""", typeof(RestartCount)));
 
     public static readonly EndpointDoc Show = ControlDocs.Call(
-        "Count the restarts", "A restart is complete when this call returns the number that POST has returned.", null, Count);
+        "Count the restarts", "A restart is complete when this call returns the number that the POST has returned.", null, Count);
 
     public static readonly EndpointDoc Restart = new("Restart the server on the same address")
     {
-        Description = "The server responds, stops, and starts again from its data directory.",
+        Description = "The server sends the response, stops, and starts again from its data directory.",
         Body = new BodyDoc(
-            "The real time for which the port is closed.", new Example("""{"Downtime": "0s"}""", typeof(RestartRequest)), Required: false),
+            "Downtime is the real time for which the port is closed, up to 1h.",
+            new Example("""{"Downtime": "0s"}""", typeof(RestartRequest)),
+            Required: false),
         Responses =
         [
             Count,
@@ -28,7 +30,8 @@ internal static class RestartDocs
             ControlDocs.Rejected,
         ],
         Details = """
-            `Downtime` is at most 1h. If the new start fails, the program ends with the reason.
+            If the server cannot start again, the program prints the reason and exits. See
+            [what survives a restart](control-api.md#what-survives-which-call).
             """,
     };
 }

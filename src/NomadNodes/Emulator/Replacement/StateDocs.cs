@@ -8,8 +8,8 @@ internal static class StateDocs
 {
     public static readonly EndpointDoc Export = new("Export the whole state as one document")
     {
-        Description =
-            "Any server can import it. Where it lacks their secrets, existing nodes and tokens keep theirs, and others get new ones.",
+        Description = "Any NomadNodes server can [import the document](control-api.md#export-and-import). If the document has no secrets, "
+            + "the nodes and tokens that exist on that server keep their secrets, and the others get new ones.",
         Parameters = [ControlDocs.Secrets],
         Responses =
         [
@@ -18,20 +18,21 @@ internal static class StateDocs
             ControlDocs.Rejected,
         ],
         Details = """
-            * Exporting, importing and exporting again gives the same bytes.
-            * Pools are sorted by name, jobs by namespace and ID, and all other objects by ID. Members such as `Variables` and `ACL` are
-              there only if the cluster has such objects.
+            * If you import the document and export it again, you get the same bytes.
+            * Pools are sorted by name, jobs by namespace and ID, and all other objects by ID. Fields such as `Variables` and `ACL` are
+              present only if the cluster has such objects.
             * Without `secrets`, the `SecretID` of nodes and tokens is empty, the `Items` of variables are null, and auth methods have no
-              client secrets. Tokens then do not work on another server, or after a reset. Jobs and metadata are always whole,
-              also a password in an environment variable or for a registry.
-            * The document has no one-time tokens, no behaviour of agents, no machines that boot, and no settings, such as whether ACLs are
-              on.
+              client secrets. The tokens then do not work on another server, or after a reset.
+            * Jobs and metadata are always complete, including any password in an environment variable or for a registry.
+            * The document does not contain one-time tokens, the behaviour of agents, or machines that are booting. It also does not contain
+              the settings, such as whether ACLs are on.
             """,
     };
 
     public static readonly EndpointDoc Import = new("Replace the whole state")
     {
-        Description = "An exported document, or a seed with node pools, nodes, namespaces, jobs and allocations.",
+        Description = "The body is an exported state, or a [seed](control-api.md#seed-files) with node pools, nodes, namespaces, jobs and "
+            + "allocations. See [what survives an import](control-api.md#what-survives-which-call).",
         Body = new BodyDoc(
             "The state.",
             new Example(
@@ -39,11 +40,12 @@ internal static class StateDocs
                 typeof(StateDocument))),
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Nodes[0].ID: 'x' is not a valid UUID."), ControlDocs.Rejected],
         Details = """
-            * Without an `Index`, the document is a seed. `{}` is a fresh server.
-            * With an `Index`, it is an exported state, and is restored exactly. It needs `Identity`, `TableIndexes`, the built-in pools,
-              each node's pool, and everything that a registration would generate. No index can be above that of the object around it.
-            * `Warnings` says if a variable is left empty, or a token gets a new secret, because the document has no secrets.
-            * Blocking queries continue to wait if the new index is not above theirs, as after a restore on a real server.
+            * A document without an `Index` is a seed. `{}` gives the state of a new server.
+            * A document with an `Index` is an exported state, and is restored exactly. It must contain `Identity`, `TableIndexes`, the
+              built-in pools, the pool of each node, and every value that a registration would generate. No index can be higher than the
+              index of the object that contains it.
+            * If the document has no secrets, `Warnings` reports that a variable stays empty, or that a token gets a new secret.
+            * A blocking query continues to wait if the new index is not above its own, as after a restore on a real server.
             """,
     };
 }

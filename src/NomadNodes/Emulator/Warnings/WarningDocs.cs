@@ -10,62 +10,88 @@ internal static class WarningDocs
         typeof(WarningsView));
 
     public static readonly EndpointDoc Read = ControlDocs.Call(
-        "Show the mistakes of clients",
-        $"What a real Nomad accepts silently, for the time that the history covers. The kinds are {string.Join(", ", WarningKind.All)}. "
-            + $"Hints are likely mistakes. Their kinds are {string.Join(", ", HintKind.All)}.",
+        "List the warnings and hints about the requests of your service",
+        "A [warning](warnings.md#warnings) reports a mistake that a real Nomad accepts silently. "
+            + $"The kinds of warnings are {string.Join(", ", WarningKind.All)}. "
+            + $"A [hint](warnings.md#hints) reports a likely mistake. The kinds of hints are {string.Join(", ", HintKind.All)}.",
         null,
         ControlDocs.Response("The warnings and the hints.", Warnings)) with
     {
         Details = """
-            `Count` is the number of requests or nodes that have shown the mistake. `Request` and `Time` are those of the first one. A kind
-            has at most ten warnings, one for each path or name; `Dropped` counts the mistakes beyond them.
+            The response covers the same time as the history. `Count` is the number of requests or nodes that have shown the mistake, and
+            `Request` and `Time` describe the first of them. Each kind has at most ten warnings, one for each path or name. `Dropped` counts
+            the further mistakes. `Hints` and `DroppedHints` have the same form and limits. `NotImplemented` lists the
+            [requests that NomadNodes does not implement](warnings.md#requests-that-are-not-implemented).
 
-            * The calls of the .NET handles, of the dashboard, and those with the header `X-Emulator-Unseen` do not count. With
-              `Journal:Capacity` 0, their drains and purges do.
-            * A failure is a status of 400 or more, or a connection that the server has closed.
-            * A pause is 3 ms or more between a response and the next identical request, in real time or on the cluster's clock. So a slow
-              loop has no warning, such as a script that starts curl, or a round over many paths. The server cannot tell it from several
-              clients that pause.
-            * A `clock/sleep` is a pause. So is each millisecond that passes on a manual clock, except in a `clock/step` that the
-              repetitions have caused. After a step with `AllTimersFollow`, real time is no pause before a retry.
-            * If a read asks to block, a pause is 50 ms or more. It asks with an `index` above 0, or with `index` and `wait`.
-            * Requests are not a loop if they overlap, if the service sends other, new requests between them, or if the cluster changes
-              between them. Changes do not matter in such a step, or for a read that asks to block with an index that it has seen passed.
-            * `removed-while-running` judges a busy machine at its `terminate` or `reboot`. It is busy if services or batch jobs run on it,
-              and it is neither off, disconnected nor silent. A silence that began during its open drain is no excuse.
-              `ByService` true always warns, and false never. Without the member, the end warns if the drain of a client is open, or if its
-              last drain request has had no effect. It also warns if a client has made the node ineligible before the end, and purges it
-              while it is still ready.
-            * Names are checked under `/v1/nodes` and `/v1/node/`, in bodies of up to 64 KiB. What Nomad's own client sends, members of a
-              response that is sent back, and null values do not count.
+            The server ignores the calls of the .NET handles and of the dashboard, and requests with the header `X-Emulator-Unseen`.
+            Exception: if `Journal:Capacity` is 0, their drains and purges count.
 
-            `Hints` and `DroppedHints` have the same form and limits. The rules of hints:
+            **Rules of `busy-loop` and `retry-without-pause`**
 
-            * `abandoned-query`: the client closes three queries with the same index, one after another, that all began within 1.8 times
-              their `wait`. A change of the cluster during a query, a fault rule, or the same read without an index begins the count again.
-              With a limit on the connections of a client, a closed query goes on, and has no hint.
-            * `unread-page`: three reads get the same next token, and no client has sent a `next_token` to this path. `per_page=1`,
-              `reverse=true` and a `prefix` do not count. The hint is withdrawn when a client sends a token, or when the list fits into one
-              page.
-            * `stale-own-write`: while the server is behind, a read with `stale` and without an index follows a successful write with the
-              same token. It reads the changed object, also as a 404, or a list whose namespace and `prefix` include it. A list with a
-              `filter` counts only for a node that matches it. The hint is withdrawn when the client reads the object again without
-              `stale`, or blocks on the same path, before it changes the object or another one of that list.
-            * `left-ineligible`: the node was eligible before its drain. The hint is withdrawn when the eligibility is set, or when the
-              node drains again, goes down, is turned off or is removed.
-            * `deadline-moved`: a third equal drain follows two successful ones, and the deadline has moved by a second or more.
-            * `purged-while-alive`: the node is neither down nor disconnected, and its agent is neither off nor silenced.
-            * `ended-while-stopping`: `terminate` or `reboot` follows the drain of a client, while allocations of services or batch jobs
-              that the drain has stopped are still running. With `ByService` true, any drain counts, and with false, none.
+            * A request has failed if its status is 400 or higher, or if the server has closed its connection.
+            * A *pause* is a time of at least 3 ms between a response and the next identical request, in real time or on the cluster's
+              clock. A slow loop therefore gets no warning, because the server cannot distinguish it from several clients that pause.
+              Examples are a script that starts curl for each request, and a loop over many paths.
+            * If a read asks to block, a pause must last at least 50 ms. A read asks to block if it has an `index` above 0, or both `index`
+              and `wait`.
+            * A call of `POST /_emulator/clock/sleep` is a pause. Each millisecond that passes on a manual clock is also a pause, unless it
+              passes in a step that the repeated requests have caused.
+            * After a step with `AllTimersFollow`, real time does not count as a pause before a retry.
+            * Requests are not a loop if they overlap, if your service sends other, new requests between them, or if the cluster changes
+              between them.
+            * In two cases, a change of the cluster does not interrupt a loop. The first is a change during a step that the repeated
+              requests have caused. The second is a read that asks to block, but sends an index below the index of its response.
+
+            **Rules of `ignored-member` and `ignored-parameter`**
+
+            * The server checks the names of fields and parameters in requests under `/v1/nodes` and `/v1/node/`. It checks bodies of up to
+              64 KiB.
+            * It does not report names that Nomad's own client sends, the fields of a response that your service sends back, or fields whose
+              value is null.
+
+            **Rules of `removed-while-running` for machines**
+
+            * The server checks a machine at the moment of its `terminate` or `reboot`, and warns only if the machine is
+              [busy](control-api.md#terminating-a-node-that-runs-jobs). A machine is busy if it runs service or batch jobs, is neither off
+              nor disconnected, and sends heartbeats. If its heartbeats stopped during the current drain, it still counts as busy.
+            * If `ByService` is true, the server always warns about a busy machine. If it is false, the server never warns.
+            * Without `ByService`, the server warns if a drain that your service started is in progress, or if the last drain request of
+              your service had no effect. It also warns if your service made the node ineligible before the machine turned off, and purges
+              the node while it is still `ready`.
+
+            **Rules of the hints**
+
+            * `abandoned-query`: Your service closes three blocking queries with the same index, one after another, and all three started
+              within 1.8 times their `wait`. The count starts again if the cluster changes during a query, if a fault rule applies, or if
+              your service sends the same read without an index. If the connections of a client are limited, a closed query continues on the
+              server, and causes no hint.
+            * `unread-page`: Three reads get the same next token, and no client has sent a `next_token` to this path. Reads with
+              `per_page=1`, `reverse=true` or a `prefix` do not count. The server withdraws the hint when a client sends a `next_token`, or
+              when the list fits on one page.
+            * `stale-own-write`: While the server lags behind, your service makes a successful write. With the same token, it then sends a
+              read with `stale` and without an index. That read is for the changed object, even if it gets 404, or for a list whose
+              namespace and `prefix` include the object. A list with a `filter` counts only for a node that matches the filter. The server
+              withdraws the hint when your service reads the object again without `stale`, or sends a blocking query for the same path. Your
+              service must do so before it changes that object, or another object of that list.
+            * `left-ineligible`: The hint applies only if the node was eligible before its drain. The server withdraws the hint when the
+              eligibility of the node is set, or when the node drains again, goes down, is turned off or is removed.
+            * `deadline-moved`: Your service sends the same drain a third time after two successful requests, and the deadline has moved by
+              at least one second.
+            * `purged-while-alive`: The purged node is neither down nor disconnected, its machine is not off, and its heartbeats have not
+              been stopped.
+            * `ended-while-stopping`: A machine is terminated or rebooted after a drain that your service started. Allocations of service or
+              batch jobs that the drain has stopped are still running on it. If `ByService` is true, any drain counts. If it is false, there
+              is no hint.
             """,
     };
 
     public static readonly EndpointDoc Check = new("Check that there are no warnings")
     {
-        Description = "The check fails with the text of each warning whose kind is not allowed. Hints fail it only on request.",
+        Description = "The [check](checks.md#warnings) fails if there is a warning whose kind is not allowed, and its error has the "
+            + "message of each such warning. Hints fail the check only with `hints=true`.",
         Parameters =
         [
-            ParameterDoc.Text("allow", "The kinds of warnings and hints that the test intends, separated by commas.", "forced-drain"),
+            ParameterDoc.Text("allow", "The kinds of warnings and hints that the test accepts, separated by commas.", "forced-drain"),
             ParameterDoc.Switch("hints", "Whether hints fail the check, too. The default is false.", "true"),
         ],
         Responses =

@@ -11,10 +11,10 @@ namespace NomadNodes.Http;
 /// <param name="Summary">A title of one line.</param>
 internal sealed record EndpointDoc(string Summary)
 {
-    /// <summary>Gets additional text in Markdown.</summary>
+    /// <summary>Gets additional text in Markdown. It can link to a page of docs/ by its file name, as in <c>(time.md)</c>.</summary>
     public string Description { get; init; } = "";
 
-    /// <summary>Gets the members, rules and limits that follow the description, in Markdown.</summary>
+    /// <summary>Gets the fields, rules and limits that follow the description, in the same form.</summary>
     public string Details { get; init; } = "";
 
     public IReadOnlyList<ParameterDoc> Parameters { get; init; } = [];
@@ -77,7 +77,7 @@ internal sealed record ParameterDoc(string Name, string In, string Type, string 
 }
 
 /// <summary>A request body in JSON.</summary>
-/// <param name="Description">The members and their effects.</param>
+/// <param name="Description">The fields and their effects.</param>
 /// <param name="Example">A valid body.</param>
 /// <param name="Required">Whether the endpoint rejects a request without a body.</param>
 internal sealed record BodyDoc(string Description, Example Example, bool Required = true);

@@ -2,51 +2,57 @@ using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The API document of the endpoints that put the server in trouble.</summary>
+/// <summary>The API document of the endpoints that simulate an outage of the server.</summary>
 internal static class ConditionDocs
 {
     private static readonly ResponseDoc Current = ControlDocs.Response(
-        "The condition. Election is true while one is in progress.",
+        "The condition. Election is true while an election is in progress.",
         """{"Follower": true, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}""");
 
     public static readonly EndpointDoc Show = ControlDocs.Call("Show the server's condition", "", null, Current);
 
     public static readonly EndpointDoc Set = ControlDocs.Call(
         "Set the server's condition",
-        "Follower: the server is one of three, and not the leader. Lagging: stale reads and event streams stay at the present state. "
-            + "NoQuorum: requests that need the leader fail after 5s on the cluster's clock; with Gradual, the server notices the loss "
-            + "as late as a real one. An empty object or a reset clears the condition.",
+        "A condition [simulates an outage](inject-faults.md#simulate-an-outage) of the server. To clear the condition, send an empty "
+            + "object or reset the cluster.",
         new BodyDoc(
-            "Members that are left out are false.", new Example("""{"Follower": true, "Lagging": true}""", typeof(ConditionRequest))),
+            "A boolean that you omit is false.", new Example("""{"Follower": true, "Lagging": true}""", typeof(ConditionRequest))),
         Current,
         "Gradual: says how the quorum is lost. Set NoQuorum, too.") with
     {
         Details = """
-            * `NoQuorum` means that the two other servers have ended. Without `Follower`, this server was the leader. Requests that need the
-              leader then fail also without a valid token.
-            * A member that is already set continues: `Lagging` keeps its moment, and `Follower` its leader. After an election, a condition
-              without `Follower` makes this server the leader again.
-            * `For` ends the condition after a span on the cluster's clock, of at most 8760h. Each call cancels the ends of earlier ones.
-            * A restore or an import keeps the condition, so `Lagging` still shows the earlier state.
+            * [`Follower`](control-api.md#follower) makes this server one of three, and not the leader.
+            * [`Lagging`](control-api.md#lagging) keeps stale reads and event streams at the current state.
+            * [`NoQuorum`](control-api.md#no-quorum) simulates that the other two servers have failed. Requests that need the leader fail
+              after 5s on the cluster's clock. Without `Follower`, this server was the leader, and such requests fail in the same way even
+              if they have no valid token.
+            * `Gradual` makes the server notice the loss of the quorum as late as a real server does.
+            * `For` clears the condition after this span on the cluster's clock, up to 8760h. Each call cancels the `For` of earlier calls.
+
+            If a field is already set, its effect continues: `Lagging` keeps its start time, and `Follower` keeps its leader. After an
+            election, a condition without `Follower` makes this server the leader again.
+
+            A restore or an import keeps the condition, so `Lagging` still shows the earlier state.
             """,
     };
 
-    public static readonly EndpointDoc Elect = new("End the leader and elect another one")
+    public static readonly EndpointDoc Elect = new("Start a leader election")
     {
-        Description = "Requests that need the leader fail for 2s and are held until 3.5s, on the cluster's clock. "
-            + "The server is a follower afterwards. The call returns at the start of the election.",
+        Description = "The leader fails, and the cluster [elects another one](control-api.md#an-election). Requests that need the leader "
+            + "fail for 2s on the cluster's clock, and then wait until 3.5s have passed. Afterwards, this server is a follower. The call "
+            + "returns when the election starts.",
         Responses =
         [
             Current,
             new ResponseDoc(
                 409,
-                "There is no leader that could end",
+                "The cluster has no leader that could fail",
                 ResponseDoc.Json,
                 new Example($$"""{"Errors": ["{{ConditionErrors.ElectionWithoutQuorum.Text}}"]}""", typeof(ErrorsResponse))),
             ControlDocs.Rejected,
         ],
         Details = """
-            The call returns 409 without a quorum, and during an election.
+            The call returns 409 if the cluster has no quorum, or if an election is in progress.
             """,
     };
 }

@@ -5,60 +5,53 @@ namespace NomadNodes.Emulator;
 /// <summary>The API document of the endpoints that manage fault rules.</summary>
 internal static class FaultDocs
 {
-    private const string Members = """
-        A cluster has up to 100 rules. A `Name` has up to 100 letters, digits, `-`, `_` and `.`, and must be new. Rules never apply to
-        `/_emulator`, `/openapi` and `/swagger`.
+    private const string Fields = """
+        A cluster can have up to 100 rules. A `Name` must be unique, and can have up to 100 letters, digits, `-`, `_` and `.`. Rules never
+        apply to `/_emulator`, `/openapi` and `/swagger`.
 
-        These members select requests:
+        The fields `Method`, `Path`, `Route`, `Token`, `Query`, `RequestHeaders`, `BodyPointer`, `EqualTo`, `Skip`, `Count`, `Probability`
+        and `For` [select requests](control-api.md#which-requests-a-rule-selects). These details also apply:
 
-        * `Method`, in any letter case. `WRITE` is PUT or POST. `WATCH` is a read with an `index` above 0, or a stream.
-        * `Path`, as sent or with its escapes decoded. `*` matches any text, and `:id` or `{id}` one segment. The default is every
-          path of Nomad's API.
-        * `Route`, as the request journal shows it, such as `/v1/node/:id/drain`.
-        * `Token`, an accessor ID.
-        * `Query` and `RequestHeaders`. `*` is any value, and null is absent. A secret can only be present or absent. Names of headers are
-          not case-sensitive.
-        * `BodyPointer` with `EqualTo`, as `pointer` and `equals` of the request journal, and with its limit for the size.
-        * `Skip`, `Count` and `Probability`. With a `Simulation:Seed`, a probability selects the same requests after each reset. A rule that
-          lets a request pass leaves it to the next rule.
-        * `For`, a span on the cluster's clock, of at most 8760h. It begins when the rule is added, or with `Skip`, at the first request
-          that is not skipped. Afterwards, the rule stays in the list and selects nothing.
+        * `Method` and the names in `RequestHeaders` are case-insensitive.
+        * `Path` matches the path as it was sent, or with its escapes decoded.
+        * For a secret in `Query` or `RequestHeaders`, a rule can only require that it is present or absent.
+        * `BodyPointer` and `EqualTo` work like `pointer` and `equals` of the journal, and have the same limit for the size of the body.
+        * If `Skip`, `Count` or `Probability` lets a request pass, the next rule can apply to it.
+        * `For` can be up to 8760h. Afterwards, the rule stays in the list, and selects no requests.
 
-        These members change the response:
+        The fields `Delay`, `Jitter`, `ResponseDelay`, `Status`, `Text`, `Drop`, `NoLeader`, `AfterWrite`, `BytesPerSecond`, `Truncate`,
+        `Index`, `IndexOffset`, `KnownLeader`, `LastContact`, `Headers`, `Election` and `Condition` determine
+        [what the rule does](control-api.md#what-a-rule-does). These details also apply:
 
-        * `Delay` and a random part of `Jitter`: 24h at most. The delay ends when the rule is removed, the client disconnects or the server
-          stops. An event stream is delayed before it begins. The time is real. If the clock's `Waits` is `virtual`, the delay ends on the
-          cluster's clock, or after the same span of real time without steps, whichever is first.
-        * `ResponseDelay` lets the request take effect, and then holds its response back. Its time passes like that of `Delay`.
-        * `Status` (200 to 599) with `Text`, by default the usual phrase of the status. 429 also closes the connection, as in Nomad.
-        * `Drop` closes the connection. As with `Status`, the server reads the body, and the request has no effect.
-        * `NoLeader` fails a request that needs the leader at once; a real server takes 5s. Other requests are neither delayed nor counted.
-          A stale read gets `X-Nomad-Knownleader: false`, unless the rule has a `Probability` below 1, still skips requests, or is used up.
-        * `AfterWrite` applies only to writes, not to plans and validations. The write takes effect before it fails.
-        * `BytesPerSecond` slows the body down, in real time. The headers are sent at once, and so is the rest when the rule is removed.
-        * `Truncate` counts the bytes after compression, also of an event stream. The request takes effect. `Content-Length` is that of the
-          whole body, and a chunked body has no last chunk.
-        * `Index` or `IndexOffset`, `KnownLeader` and `LastContact` change their `X-Nomad-` header if the response has it. The index is
+        * A `Delay` or `ResponseDelay` is real time, unless it [follows the cluster's clock](control-api.md#what-follows-the-clock). It
+          finishes early if the rule is removed, the client disconnects or the server stops. An event stream is delayed before it starts.
+        * The default `Text` is the usual phrase of the `Status`. The status 429 also closes the connection, as in Nomad.
+        * With `Status` or `Drop`, the server still reads the body of the request.
+        * `NoLeader` fails a request at once, although a real server takes 5s. Requests that do not need the leader are neither delayed nor
+          counted. A stale read gets `X-Nomad-Knownleader: false`, unless the rule has a `Probability` below 1, is still skipping requests,
+          or has used up its `Count`.
+        * `AfterWrite` does not apply to plans and validations.
+        * `BytesPerSecond` does not delay the headers. If you remove the rule, the server sends the rest of the body at once.
+        * `Truncate` counts the bytes after compression, and also applies to event streams. The request takes effect. `Content-Length` is
+          the length of the whole body, and a chunked body lacks its last chunk.
+        * `Index`, `IndexOffset`, `KnownLeader` and `LastContact` change their `X-Nomad-` header only if the response has it. The index is
           never below 0. Bodies and blocking queries use the true index.
-        * `Headers` sets headers, and an empty value removes one. `Content-Length` and `Transfer-Encoding` cannot be changed.
+        * `Headers` cannot change `Content-Length` and `Transfer-Encoding`.
+        * `Election` works like `POST /_emulator/election`.
+        * `Condition` has the fields of `PUT /_emulator/condition`. It adds to the current condition, and its `For` clears only what it has
+          added.
 
-        These members start trouble before the request is served:
+        In these cases, a request gets its usual response, and does not use up the `Count`:
 
-        * `Election`, as `POST /_emulator/election` does.
-        * `Condition`, with the members of `PUT /_emulator/condition`. It adds to the present condition, and its `For` ends only what it
-          has added.
-
-        These requests get their usual response, and do not use up the `Count`:
-
-        * with `AfterWrite`, a write that the server rejects;
-        * with `NoLeader`, a request that fails before it needs the leader;
-        * with `Truncate`, a shorter body;
-        * with a rule that only changes `X-Nomad-` headers, a response without them;
-        * with a rule that only starts trouble, a request that finds the server in that trouble.
+        * The rule has `AfterWrite`, and the server rejects the write.
+        * The rule has `NoLeader`, and the request fails before it needs the leader.
+        * The rule has `Truncate`, and the body is shorter.
+        * The rule only changes `X-Nomad-` headers, and the response does not have them.
+        * The rule only starts an election or a condition, and the server is already in that state.
         """;
 
     private static readonly BodyDoc Rules = new(
-        "One rule, a list of rules, or an object with Faults. Name is generated if it is left out.",
+        "The body is one rule, a list of rules, or an object with the field Faults. A missing Name is generated.",
         new Example(
             """{"Name": "busy", "Method": "GET", "Path": "/v1/node/*", "Count": 3, "Status": 503, "Text": "busy", "Headers": {"Retry-After": "1"}}""",
             typeof(FaultRequest)));
@@ -67,30 +60,34 @@ internal static class FaultDocs
         "All current rules.", """{"Faults": [{"Name": "slow", "Path": "/v1/nodes", "Delay": "250ms", "Matched": 4, "Applied": 4}]}""");
 
     public static readonly EndpointDoc List = ControlDocs.Call(
-        "List the fault rules", "With the number of requests that matched each rule (Matched) and that it affected (Applied).", null, All);
+        "List the fault rules",
+        "`Matched` counts the requests that have matched a rule, and `Applied` counts the requests that the rule has affected.",
+        null,
+        All);
 
     public static readonly EndpointDoc Replace = ControlDocs.Call(
-        "Replace the fault rules", "These rules replace all others.", Rules, All, Fault) with
+        "Replace the fault rules", "The rules in the body replace all existing rules.", Rules, All, Fault) with
     {
-        Details = Members,
+        Details = Fields,
     };
 
     public static readonly EndpointDoc Add = ControlDocs.Call(
         "Add fault rules",
-        "They come after the existing ones. Only the first rule that applies to a request has an effect.",
+        "The new [fault rules](inject-faults.md) follow the existing ones. Only the first rule that applies to a request has an effect.",
         Rules,
         All,
         Fault) with
     {
-        Details = Members,
+        Details = Fields,
     };
 
     public static readonly EndpointDoc Clear = ControlDocs.Call(
-        "Remove all fault rules", "Requests that a rule delays continue at once.", null, All);
+        "Remove all fault rules", "Requests that a rule is delaying continue at once.", null, All);
 
     public static readonly EndpointDoc Check = new("Check that fault rules were applied")
     {
-        Description = "Fails for each rule that has affected no request, with the nearest requests. It also fails if there is no rule.",
+        Description = "The [check](inject-faults.md#check-that-a-rule-was-applied) fails for each rule that has not affected a request, "
+            + "and its error lists the most similar requests. It also fails if there is no rule.",
         Parameters = [ParameterDoc.Text("name", "The name of one rule. The default is all rules.", "busy")],
         Responses =
         [
@@ -99,7 +96,7 @@ internal static class FaultDocs
             ControlDocs.Rejected,
         ],
         Details = """
-            When the server stops or the cluster is removed, the log has a warning for each rule that was never applied.
+            When the server stops or the cluster is removed, the server logs a warning for each rule that was never applied.
             """,
     };
 

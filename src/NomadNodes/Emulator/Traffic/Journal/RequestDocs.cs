@@ -9,26 +9,36 @@ internal static class RequestDocs
         """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms", "Route": "/v1/node/:id/drain", "ClusterTime": "2026-01-01T00:10:00+00:00"}], "Last": 1, "Dropped": 0}""";
 
     private const string Evidence = """
-        A request that was redacted or cut off can make the result unknown, too. Raise `Journal:Capacity`, or use `after`.
+        The result can also be unknown because a request was redacted or truncated. If the journal has dropped requests, raise the setting
+        `Journal:Capacity`, or use `after`.
 
-        The journal keeps a summary of the dropped requests, which rules them out by method, path, token, status, parameters and headers. It
-        does not have their bodies, or values that differ between them. Beyond 2,000 different paths, it knows only their common start.
+        The journal keeps a summary of the dropped requests. The server uses it to exclude them by method, path, token, status, parameters
+        and headers. The summary does not have their bodies, or values that differ between them. If there are more than 2,000 different
+        paths, it has only their common prefix.
+
+        The parameters are [selectors](control-api.md#selectors).
         """;
 
     private static readonly ParameterDoc[] Filters =
     [
         ParameterDoc.Text(
-            "method", "Requests with this method, in any letter case. WRITE is PUT or POST; WATCH is a blocking query or stream.", "WRITE"),
-        ParameterDoc.Text("path", "Requests for these paths; * matches any text, and :id or {id} one segment.", "/v1/node/*"),
-        ParameterDoc.Text("route", "Requests with this Route. A route that does not exist is an error.", "/v1/node/:id/drain"),
-        ParameterDoc.Text("query", "Parameters as a JSON object. * is any value, and null is absent.", """{"index": "*"}"""),
-        ParameterDoc.Text("headers", "Headers as a JSON object. * is any value, and null is absent.", """{"User-Agent": "*"}"""),
-        ParameterDoc.Number("status", "Requests with this response status; 0 for requests without a response.", "200"),
-        ParameterDoc.Text("token", "Requests with the ACL token that has this accessor ID.", "7a5f1f4b-0f3c-4f6e-9a0a-0d8b6a4f2c11"),
-        ParameterDoc.Text("pointer", "Requests whose JSON body has a value at this JSON pointer.", "/MarkEligible"),
-        ParameterDoc.Text("equals", "The value at the pointer: a text as it is, anything else as JSON.", "true"),
-        ParameterDoc.Number("after", "Requests with a higher Sequence.", "0"),
-        ParameterDoc.Switch("pending", "Requests that wait for their response (true) or do not (false).", "false"),
+            "method",
+            "Selects requests with this method, which is case-insensitive. WRITE matches PUT and POST, and WATCH matches blocking queries "
+                + "and streams.",
+            "WRITE"),
+        ParameterDoc.Text("path", "Selects these paths. * matches any string, and :id or {id} matches one segment.", "/v1/node/*"),
+        ParameterDoc.Text("route", "Selects requests with this Route. An unknown route is an error.", "/v1/node/:id/drain"),
+        ParameterDoc.Text(
+            "query", "Selects by parameters, as a JSON object. * is any value, and null means absent.", """{"index": "*"}"""),
+        ParameterDoc.Text(
+            "headers", "Selects by headers, as a JSON object. * is any value, and null means absent.", """{"User-Agent": "*"}"""),
+        ParameterDoc.Number("status", "Selects requests with this response status. 0 selects those without a response.", "200"),
+        ParameterDoc.Text(
+            "token", "Selects requests with the ACL token that has this accessor ID.", "7a5f1f4b-0f3c-4f6e-9a0a-0d8b6a4f2c11"),
+        ParameterDoc.Text("pointer", "Selects requests whose JSON body has a value at this JSON pointer.", "/MarkEligible"),
+        ParameterDoc.Text("equals", "The value at the pointer. Write a string without quotes, and any other value as JSON.", "true"),
+        ParameterDoc.Number("after", "Selects requests with a higher Sequence.", "0"),
+        ParameterDoc.Switch("pending", "True selects requests that are waiting for their response, and false selects the others.", "false"),
     ];
 
     private static readonly ResponseDoc Wrong = new(
@@ -47,50 +57,60 @@ internal static class RequestDocs
 
     public static readonly EndpointDoc List = new("List the recorded requests")
     {
-        Description = "The newest requests to Nomad's API, oldest first, recorded from their arrival on: "
-            + "Status is null until the response begins, Duration until it ends. Values with the name of a secret are replaced.",
+        Description = "The *journal* records each request to Nomad's API when it arrives. The response lists the requests that match all "
+            + "[selectors](control-api.md#selectors), oldest first.",
         Parameters = Filters,
-        Responses = [ControlDocs.Response("The requests that match all filters.", Found), Wrong, Off, ControlDocs.Rejected],
+        Responses = [ControlDocs.Response("The requests that match all selectors.", Found), Wrong, Off, ControlDocs.Rejected],
         Details = """
-            * `Sequence` counts the requests from 1, also across resets. `Last` is the newest one; send it as `after` to see only new
-              requests. `Dropped` counts the requests that did not fit into the journal.
-            * `ClusterTime` is the arrival on the cluster's clock. `Time` and `Duration` are real time.
-            * `Route` is the path with a name in place of its variable part. It is empty for a path that the API does not have.
-            * The journal keeps 8 KB of the request target, and 100 headers of 16 KB in total.
-            * `Body` is the part that the server has read, up to 64 KB. `BodyTruncated` is true if there was more. A `pointer` matches names
-              in any letter case, and finds values in the stored part.
-            * `Token` is the accessor ID of a known token, and `Fault` the name of the applied rule.
-            * `Condition` lists the trouble that the request met: `follower`, `lagging`, `no quorum`, `election`, `interrupted`,
-              `machine off` or `connection limit`. It has `restored` until the first write after a restore with `AsNomad`.
-            * `Status` is set before the client receives it. It is 0 if the connection closed without a response; a write can still have
-              taken effect.
-            * `Error` is the text of a response with status 400 or more, up to 2 KB. `Index` is its `X-Nomad-Index`, as sent.
+            The journal holds the latest 10,000 requests. If these requests need more than 64 MB, it drops the oldest ones, but it always
+            keeps 1,000. If you set `Journal:Capacity`, the journal keeps that many requests, regardless of their size. `Dropped` counts the
+            requests that it has dropped.
 
-            `X-Nomad-Token` shows the accessor ID. The text `redacted` replaces:
+            An entry has these fields:
 
-            * the secret of a token or a node in a URL, also if the URL has only eight or more of its digits;
-            * headers, parameters and JSON members whose names contain `token`, `secret`, `password`, `passwd`, `passphrase`,
-              `authorization`, `cookie`, `credential`, `api-key`, `access-key` or `private-key`, in any spelling, except for `next_token`
-              and `idempotency_token`;
-            * a `filter` that refers to such a member, and a body that is not JSON and contains such a word.
+            * `Sequence` numbers the requests from 1, and continues after a reset. `Last` is the newest number. Send it as `after` to see
+              only later requests.
+            * `ClusterTime` is the time of arrival on the cluster's clock, with which you can check a back-off or a poll interval. `Time` is
+              the time of arrival in real time.
+            * `Duration` is real time. It is null until the response is complete.
+            * `Method`, `Path`, `Query` and `Headers` describe the request. The journal keeps 8 KB of the path and the query, and up to 100
+              headers with 16 KB in total.
+            * `Route` is the path with a name instead of its variable part, such as `/v1/node/:id/drain`. It is empty if the API does not
+              have the path.
+            * `Body` is the part of the body that the server has read, up to 64 KB. `BodyTruncated` is true if the body was longer. A
+              `pointer` finds values in the stored part, and its names are case-insensitive.
+            * `Token` is the accessor ID of the ACL token, if the server knows the token.
+            * `Fault` is the name of the fault rule that was applied.
+            * `Condition` lists the injected failures that affected the request: `follower`, `lagging`, `no quorum`, `election`,
+              `interrupted`, `machine off` or `connection limit`. After a restore with `AsNomad`, it has `restored` until the first write.
+            * `Status` is null until the response starts, and is set before the client receives it. It is 0 if the connection closed without
+              a response. In that case, a write can still have taken effect.
+            * `Error` is the body of a response with a status of 400 or higher, up to 2 KB.
+            * `Index` is the `X-Nomad-Index` that the server sent.
 
-            Everything else stays, such as the text of a template, or a password inside the value of `DATABASE_URL`.
+            The journal
+            [redacts the values of headers, parameters and fields that have the name of a secret](control-api.md#secrets-in-the-journal). It
+            also shows `redacted` for these values:
+
+            * The secret of a token or a node in a URL, even if the URL has only a part of it with eight or more digits.
+            * A `filter` that refers to a field with the name of a secret.
+            * A body that is not JSON, and contains such a name.
             """,
     };
 
     public static readonly EndpointDoc Wait = new("Wait for requests")
     {
-        Description = "Returns when the given number of requests match all filters, including earlier ones. "
-            + "The timeout is in real time, also with a manual clock.",
+        Description = "Returns when `count` requests match all [selectors](control-api.md#selectors). Requests that arrived before this "
+            + "call also count. The timeout is real time, even with a manual clock.",
         Parameters =
         [
             ParameterDoc.Number("count", "The number of requests.", "1"),
-            ParameterDoc.Text("timeout", "How long to wait: 30s by default, at most 1h.", "500ms").Prefilled(),
+            ParameterDoc.Text("timeout", "The longest wait, up to 1h. The default is 30s.", "500ms").Prefilled(),
             .. Filters,
         ],
         Responses =
         [
-            ControlDocs.Response("The requests arrived.", Found),
+            ControlDocs.Response("The requests have arrived.", Found),
             Wrong,
             new ResponseDoc(
                 408,
@@ -111,11 +131,11 @@ internal static class RequestDocs
 
     public static readonly EndpointDoc Count = new("Count the recorded requests")
     {
-        Description = "Fails if the journal has dropped requests that could match.",
+        Description = "The call fails if the journal has dropped requests that could match.",
         Parameters = Filters,
         Responses =
         [
-            ControlDocs.Response("The number of requests that match all filters.", """{"Count": 1}"""),
+            ControlDocs.Response("The number of requests that match all selectors.", """{"Count": 1}"""),
             Wrong,
             Off,
             ControlDocs.Unmet("The number of requests GET /v1/nodes is not known. The journal has dropped 3 requests."),
@@ -126,12 +146,12 @@ internal static class RequestDocs
 
     public static readonly EndpointDoc Check = new("Check that requests were sent")
     {
-        Description = "Fails with the nearest requests and the conditions that they do not meet. "
-            + "It also fails if the journal has dropped requests that could change the result.",
+        Description = "If the [check](checks.md#requests) fails, the error lists the most similar requests, and the selectors that they do "
+            + "not match. The check also fails if the journal has dropped requests that could change the result.",
         Parameters = [ParameterDoc.Number("count", "The exact number of requests. The default is at least one.", "1"), .. Filters],
         Responses =
         [
-            ControlDocs.Response("The requests that match all filters.", Found),
+            ControlDocs.Response("The requests that match all selectors.", Found),
             Wrong,
             Off,
             ControlDocs.Unmet("Expected 1 request(s) WRITE /v1/node/*/drain, but found 0. The journal contains 0 requests."),
@@ -142,17 +162,18 @@ internal static class RequestDocs
 
     public static readonly EndpointDoc Interrupt = new("Close blocking queries and event streams")
     {
-        Description = "Closes the connections of those that wait and match all filters, without a response, as a proxy or a restart does.",
+        Description = "Closes the connections of the blocking queries and event streams that are waiting and match all "
+            + "[selectors](control-api.md#selectors). They get no response, as if a proxy or a restart had closed them.",
         Parameters = Filters,
         Responses = [ControlDocs.Response("The number of closed connections.", """{"Interrupted": 2}"""), Wrong, Off, ControlDocs.Rejected],
         Details = """
-            The call also finds requests that the journal has dropped. The HTTP clients of Go and .NET repeat such a read by themselves.
+            The call also finds requests that the journal has dropped. The HTTP clients of Go and .NET repeat such a read automatically.
             """,
     };
 
     public static readonly EndpointDoc Clear = new("Delete the recorded requests")
     {
-        Description = "Sequence continues from its last value. Calls that wait for requests continue to wait.",
+        Description = "`Sequence` continues from its last value. Calls that are waiting for requests continue to wait.",
         Responses =
             [ControlDocs.Response("The empty journal.", """{"Requests": [], "Last": 17, "Dropped": 0}"""), Off, ControlDocs.Rejected],
     };
