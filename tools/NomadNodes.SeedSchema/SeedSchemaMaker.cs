@@ -15,9 +15,9 @@ internal sealed class SeedSchemaMaker
 {
     public const string Command = "build/renew.sh";
 
-    private const string OnlyExported = " Only an exported state can have this member.";
+    private const string OnlyExported = " Only an exported state can have this field.";
 
-    private const string OnlySeed = " Only a seed can have this member.";
+    private const string OnlySeed = " Only a seed can have this field.";
 
     private static readonly Dictionary<string, string> Members = new()
     {
@@ -31,16 +31,16 @@ internal sealed class SeedSchemaMaker
         ["Fill"] = "If true, the server adds missing drivers, resources and attributes to the Nodes, so that jobs can run on them."
             + OnlySeed,
         ["Fleet"] = "Adds Count numbered nodes that are ready and can run jobs. NodePool sets their pool, and Template sets their other "
-            + "members. Both are optional." + OnlySeed,
+            + "fields. Both are optional." + OnlySeed,
         ["Jobs"] = "The jobs, in the format of PUT /v1/jobs. The scheduler places the jobs of a seed, unless they already have Allocs.",
         ["JobSummaries"] = "The numbers of allocations of each job, by status." + OnlyExported,
         ["JobHistories"] = "The earlier versions of the jobs." + OnlyExported,
-        ["JobSubmissions"] = "The source texts of the jobs." + OnlyExported,
+        ["JobSubmissions"] = "The sources of the jobs." + OnlyExported,
         ["ScalingPolicies"] = "The scaling policies of the jobs." + OnlyExported,
         ["ScalingEvents"] = "The scaling events of the jobs." + OnlyExported,
         ["Services"] = "The services that allocations have registered." + OnlyExported,
         ["Allocs"] = "The allocations that exist from the start. In a seed, each needs a NodeID and a JobID. "
-            + "Other members, such as ClientStatus, are optional.",
+            + "Other fields, such as ClientStatus, are optional.",
         ["Evals"] = "The evaluations." + OnlyExported,
         ["Deployments"] = "The deployments." + OnlyExported,
         ["Namespaces"] = "The namespaces. A seed can leave out the built-in namespace, default.",
@@ -48,7 +48,7 @@ internal sealed class SeedSchemaMaker
         ["AutopilotConfiguration"] = "The configuration of Autopilot." + OnlyExported,
         ["Variables"] = "The variables. In a seed, each has a Path, Items and an optional Namespace.",
         ["ACL"] = "The policies, roles, tokens, auth methods and binding rules. In a seed, the server generates missing IDs and secrets, "
-            + "and tokens and roles refer to other objects by name. This member does not enable ACLs; the setting Acl:Enabled does.",
+            + "and tokens and roles refer to other objects by name. This field does not enable ACLs; the setting Acl:Enabled does.",
     };
 
     private static readonly Dictionary<(Type, string), string[]> Choices = new()
@@ -85,8 +85,8 @@ internal sealed class SeedSchemaMaker
             ["$schema"] = "https://json-schema.org/draft/2020-12/schema",
             ["$comment"] = $"This file is generated. Do not edit it; run: {Command}",
             ["title"] = "A seed or an exported state of NomadNodes",
-            ["description"] = "The initial state of a cluster. The members have Nomad's names, in upper or lower case. "
-                + "The server ignores unknown members inside objects such as nodes and node pools.",
+            ["description"] = "The initial state of a cluster. The fields have Nomad's names, in upper or lower case. "
+                + "The server ignores unknown fields inside objects such as nodes and node pools.",
             ["type"] = "object",
             ["properties"] = properties,
             ["additionalProperties"] = false,
@@ -108,7 +108,7 @@ internal sealed class SeedSchemaMaker
     }
 
     private JsonObject Stored(JsonPropertyInfo member) => SavedValues.IsDuration(member)
-        ? Described(new() { ["type"] = new JsonArray("integer", "string", "null") }, "A number of nanoseconds, or a text such as 1h30m.")
+        ? Described(new() { ["type"] = new JsonArray("integer", "string", "null") }, "A number of nanoseconds, or a string such as 1h30m.")
         : Stored(member.PropertyType);
 
     /// <summary>A type as the document's own reader sees it.</summary>

@@ -21,7 +21,7 @@ internal static class AgentDocs
     public static readonly EndpointDoc Self = new("Read the agent")
     {
         Description = "The configuration (Nomad's defaults with the settings of this server), the membership and the statistics of the "
-            + "agent. All statistics are texts.",
+            + "agent. All statistics are strings.",
         Responses =
         [
             new ResponseDoc(

@@ -52,7 +52,7 @@ internal static class AllocationDocs
 
     public static readonly EndpointDoc Find = new("Read an allocation")
     {
-        Description = "The whole allocation with the job version that was scheduled. Empty members are left out.",
+        Description = "The whole allocation with the job version that was scheduled. Empty fields are left out.",
         Parameters = [ParameterDoc.Path("id", "The full ID of the allocation.", JobExamples.AllocationId)],
         Responses =
         [

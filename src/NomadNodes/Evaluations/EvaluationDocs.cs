@@ -65,7 +65,7 @@ internal static class EvaluationDocs
 
     public static readonly EndpointDoc Find = new("Read an evaluation")
     {
-        Description = "Empty members are left out.",
+        Description = "Empty fields are left out.",
         Parameters =
             [Id, ParameterDoc.Text("related", "If the value is true, the response includes stubs of the related evaluations.", "true")],
         Responses =

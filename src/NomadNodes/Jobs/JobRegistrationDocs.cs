@@ -104,9 +104,9 @@ internal static class JobRegistrationDocs
         ParameterDoc.Text("namespace", "The namespace of the job. It takes precedence over the body.", "default");
 
     private static BodyDoc Body => new(
-        "Durations are in nanoseconds. Missing members have Nomad's defaults. With EnforceIndex, the stored job must have the index "
+        "Durations are in nanoseconds. Missing fields have Nomad's defaults. With EnforceIndex, the stored job must have the index "
             + "JobModifyIndex. With PreserveCounts, existing groups keep their counts. "
-            + "Members that the server sets are ignored, so that a response can be sent back as a request.",
+            + "Fields that the server sets are ignored, so that a response can be sent back as a request.",
         new Example(
             """
             {"Job": {"ID": "web", "Datacenters": ["*"], "TaskGroups": [{"Name": "g", "Count": 2, "Scaling": {"Min": 1, "Max": 5},

@@ -31,18 +31,18 @@ internal static class JobVersionDocs
         ],
     };
 
-    public static readonly EndpointDoc Submission = new("Read the text of a job's version")
+    public static readonly EndpointDoc Submission = new("Read the source of a job's version")
     {
-        Description = "The text that the client sent with the job, such as its HCL. "
+        Description = "The source that the client sent with the job, such as its HCL. "
             + "A version that was registered without one has that of the version before.",
         Parameters =
             [Id with { Example = "web" }, ParameterDoc.Number("version", "The version. Required.", "0").Prefilled(), CommonDocs.Namespace],
         Responses =
         [
             ResponseDoc.Read(
-                "The text.",
+                "The source.",
                 """{"Source": "job \"web\" {}", "Format": "hcl2", "VariableFlags": {"count": "2"}, "Variables": "", "Namespace": "default", "JobID": "web", "Version": 0, "JobModifyIndex": 8}"""),
-            CommonDocs.Error("There is no text", VersionErrors.NoSubmission) with { Headers = HeaderDoc.ReadMeta },
+            CommonDocs.Error("The version has no source", VersionErrors.NoSubmission) with { Headers = HeaderDoc.ReadMeta },
             CommonDocs.Error("version is missing or not a number", VersionErrors.BadVersion),
         ],
     };

@@ -71,7 +71,7 @@ internal static class NamespaceDocs
     private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the namespace. It is case-sensitive.", "api-prod");
 
     private static BodyDoc Body => new(
-        "Members that require the Enterprise edition (Quota and the configurations) are rejected. The server sets Hash and the indexes.",
+        "Fields that require the Enterprise edition (Quota and the configurations) are rejected. The server sets Hash and the indexes.",
         new Example(
             """{"Name": "api-prod", "Description": "Production API servers", "Meta": {"contact": "platform-eng@example.com"}}""",
             typeof(NamespaceRequest)));

@@ -49,8 +49,8 @@ internal static class NodeDocs
 
     public static readonly EndpointDoc Allocations = new("List a node's allocations")
     {
-        Description = "The allocations of all nodes whose ID begins with the text in the path, which is not validated. "
-            + "They are ordered by node, then allocations that have not ended come first, then by ID. Empty members are left out.",
+        Description = "The allocations of all nodes whose ID begins with the string in the path, which is not validated. "
+            + "They are ordered by node, then allocations that have not ended come first, then by ID. Empty fields are left out.",
         Parameters = [Id],
         Responses =
         [

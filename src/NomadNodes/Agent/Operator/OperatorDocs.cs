@@ -23,8 +23,8 @@ internal static class OperatorDocs
 
     public static readonly EndpointDoc SetScheduler = new("Replace the scheduler's configuration")
     {
-        Description = "Missing members become empty, and the default algorithm is binpack. "
-            + "The algorithm and the memory oversubscription have an effect on placements. The other members are only stored.",
+        Description = "Missing fields become empty, and the default algorithm is binpack. "
+            + "The algorithm and the memory oversubscription have an effect on placements. The other fields are only stored.",
         Parameters = [Cas],
         Body = new(
             "The configuration. The server sets the indexes.",
@@ -46,10 +46,10 @@ internal static class OperatorDocs
 
     public static readonly EndpointDoc SetAutopilot = new("Replace the autopilot's configuration")
     {
-        Description = "Missing members become empty. The configuration is stored, but has no effect.",
+        Description = "Missing fields become empty. The configuration is stored, but has no effect.",
         Parameters = [Cas],
         Body = new(
-            "The configuration, with durations as texts.",
+            "The configuration, with durations as strings.",
             new Example(
                 """{"CleanupDeadServers": true, "LastContactThreshold": "300ms", "MaxTrailingLogs": 300}""",
                 typeof(AutopilotConfigurationRequest))),

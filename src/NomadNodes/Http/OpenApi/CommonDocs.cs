@@ -53,7 +53,7 @@ internal static class CommonDocs
             "filter",
             "A filter expression for the stored objects. docs/filter-language.md describes the language.",
             "Status == \"ready\"")),
-        Shared("Reverse", ParameterDoc.Switch("reverse", "Reverse the order. Only the text true does so. Some lists ignore it.", "true")),
+        Shared("Reverse", ParameterDoc.Switch("reverse", "Reverse the order. Only the value true does so. Some lists ignore it.", "true")),
     ];
 
     private static readonly IReadOnlyList<ParameterDoc> Write = [Region, Pretty];
@@ -75,7 +75,7 @@ internal static class CommonDocs
     public static readonly IReadOnlyList<ResponseDoc> BodyErrors =
     [
         Error("The body is missing", RequestErrors.EmptyBody),
-        Error("The body is not valid JSON, or a member has the wrong type", RequestErrors.UnreadableBody("unexpected EOF")),
+        Error("The body is not valid JSON, or a field has the wrong type", RequestErrors.UnreadableBody("unexpected EOF")),
     ];
 
     /// <summary>The response if ACLs are enabled and the token is not valid or does not have the permission.</summary>
