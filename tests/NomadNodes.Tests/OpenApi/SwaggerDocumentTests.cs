@@ -18,6 +18,26 @@ public sealed class SwaggerDocumentTests
     }
 
     [Fact]
+    public void EveryControlPath_IsNamedByASection() => Assert.DoesNotContain(
+        PageOperation.All.Values.Select(operation => operation.Template),
+        path => path.StartsWith("/_emulator", StringComparison.Ordinal) && SwaggerSections.FindByControlPath(path) is null);
+
+    [Theory]
+    [InlineData("GET", "/_emulator", "Control: server")]
+    [InlineData("POST", "/_emulator/reset", "Control")]
+    [InlineData("PUT", "/_emulator/clutter", "Control: nodes")]
+    [InlineData("GET", "/_emulator/sweep/crash", "Control: faults")]
+    [InlineData("POST", "/_emulator/requests/interrupt", "Control: faults")]
+    [InlineData("GET", "/_emulator/requests/check", "Control: journal")]
+    [InlineData("GET", "/_emulator/warnings", "Control: warnings")]
+    public void ControlEndpoint_IsInItsSection_AndKeepsItsTagInTheDocument(string method, string path, string section)
+    {
+        var listed = CheckedInDocument.Root.GetProperty("paths").GetProperty(path).GetProperty(method.ToLowerInvariant());
+
+        Assert.Equal(("Control", section), (listed.GetProperty("tags")[0].GetString(), PageOperation.All[$"{method} {path}"].Section));
+    }
+
+    [Fact]
     public void Volumes_KeepTheirTagInTheDocument_BecauseGeneratedClientsUseIt()
     {
         var listed = CheckedInDocument.Root.GetProperty("paths").GetProperty("/v1/volumes").GetProperty("get");

@@ -128,7 +128,7 @@ internal static class DemoSteps
             Fault with { Body = """{"Name": "busy", "Method": "GET", "Path": "/v1/node/*", "Count": 1, "Status": 503}""" },
             new("Send a request that the rule makes fail", "/_emulator/faults/check", "GET /v1/node/{id}"),
         ], ["getEmulatorFaultsCheck"]),
-        ([new("Send a request for the journal", "/_emulator/requests/check", "GET /v1/nodes")],
+        ([new("Send a request, so that the journal has an entry", "/_emulator/requests/check", "GET /v1/nodes")],
             ["getEmulatorRequestsCheck", "getEmulatorRequestsWait"]),
     ];
 

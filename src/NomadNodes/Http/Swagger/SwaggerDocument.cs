@@ -11,7 +11,8 @@ internal static class SwaggerDocument
 {
     private const string Introduction = $"""
         This server responds like the HTTP API of a Nomad cluster. Open a request, and select **Try it out** and **Execute**.
-        The examples fit the demo cluster, and `POST /_emulator/reset` restores it. If an example needs more, the page asks to create it.
+        The examples work on the demo cluster, and `POST /_emulator/reset` restores it.
+        If an example needs an object that the cluster lacks, the page offers to create it.
 
         [Dashboard](/_emulator/ui/) · [Manual](/_emulator/docs) · [OpenAPI document]({OpenApiSetup.Document}) for generating clients
         """;
@@ -57,7 +58,7 @@ internal static class SwaggerDocument
             if (StepsOf(operation) is [_, ..] steps)
             {
                 var list = string.Concat(steps.Select(step => $"\n1. {step.Text}."));
-                AddParagraph(operation, $"**On the demo:** Execute first takes the necessary steps. It asks before a change.{list}");
+                AddParagraph(operation, $"**On the demo:** The page takes these steps first, and asks before it changes anything.{list}");
             }
         }
     }

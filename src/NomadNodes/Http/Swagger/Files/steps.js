@@ -119,7 +119,7 @@ async function change(step, call) {
 function failure(step, reason, status) {
   const advice = step.token || status === 403
     ? "Enter the token under Authorize."
-    : "The examples fit the demo cluster, and POST /_emulator/reset restores it.";
+    : "The examples work on the demo cluster, and POST /_emulator/reset restores it.";
   return new Error(`Your request was not sent, because the step "${step.text}" failed.\n${reason}\n${advice}`);
 }
 
@@ -163,7 +163,7 @@ export async function prepare(request) {
   // A write with a copied ID changes an object that the user has not named, so it needs consent too.
   if (missing.some(step => step.make) || (!isRead && steps.some(step => step.copy))) {
     const list = describe(steps, missing, isClockStill);
-    if (!confirm(`This example needs these steps first:\n\n${list}\n\nOK executes them. Cancel sends your request as it is.`)) return;
+    if (!confirm(`This example needs these steps first:\n\n${list}\n\nOK executes them. Cancel sends your request unchanged.`)) return;
   }
 
   for (const step of missing) await preparation.execute(step, isClockStill);
