@@ -161,8 +161,8 @@ public sealed class EvidenceTests
 
             await nomad.Faults.ShouldHaveAppliedAsync("busy");
             Assert.StartsWith("The fault rule 'unused' for requests PUT /v1/node/*/drain was never applied.", error.Message);
-            Assert.Matches(@"\(POST, not PUT\)\s+The test has caused this trouble:", error.Message);
-            Assert.Matches(@"Did you mean busy\?\s+The test has caused this trouble:", unknown.Message);
+            Assert.Matches(@"\(POST, not PUT\)\s+The test has injected these failures:", error.Message);
+            Assert.Matches(@"Did you mean busy\?\s+The test has injected these failures:", unknown.Message);
         }
 
         Assert.Contains("'unused'", Assert.Single(log, line => line.Contains("never applied")));

@@ -89,7 +89,7 @@ public sealed class LeftBehindTests
 
         Assert.DoesNotContain("The test has caused", text, StringComparison.Ordinal);
         Assert.Matches(
-            @"These nodes remain after their drain:\n.*\nClutter has added these drains:\n.*\n.*\nA sweep has caused this trouble:\n"
+            @"These nodes remain after their drain:\n.*\nClutter has added these drains:\n.*\n.*\nA sweep has injected these failures:\n"
                 + @"(  .*\n)+The failure .* of a sweep is planned\. If no sweep is running, .*\z",
             text);
     }
@@ -104,7 +104,7 @@ public sealed class LeftBehindTests
 
         var text = await ExplainAsync(client, $"?about={nodes[1].ID}");
 
-        Assert.Matches($"These drains have not ended:\n.*{nodes[1].Name}.*\n.*{nodes[0].Name}", text);
+        Assert.Matches($"These drains are still in progress:\n.*{nodes[1].Name}.*\n.*{nodes[0].Name}", text);
         Assert.DoesNotContain("Clutter has added", text, StringComparison.Ordinal);
     }
 

@@ -35,7 +35,7 @@ public sealed class SeedTests
 
         Assert.Equal(
             [
-                "Fleet.Size: is not a known member. The members are Count, NodePool, Template.",
+                "Fleet.Size: is not a known field. The fields are Count, NodePool, Template.",
                 "Fleet.Count: -1 is not a whole number between 0 and 100000.",
                 "Fleet.NodePool: 'all' is not a node pool that can hold nodes.",
             ],

@@ -75,7 +75,7 @@ public sealed class JobsHandle
     public async Task<NomadJob> RegisterAsync(JsonObject job, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(job);
-        var id = job["ID"]?.GetValue<string>() ?? throw new ArgumentException("The job has no ID. Set the member ID.", nameof(job));
+        var id = job["ID"]?.GetValue<string>() ?? throw new ArgumentException("The job has no ID. Set the field ID.", nameof(job));
         var space = job["Namespace"]?.GetValue<string>() ?? DefaultNamespace;
         await _link.SendAsync(HttpMethod.Put, "/v1/jobs", new JsonObject { ["Job"] = job.DeepClone() }, cancellationToken);
         return await GetAsync(id, space, cancellationToken);

@@ -13,6 +13,6 @@ internal static class SpellingDocs
             """{"Node": {"NodeClas": "large"}}"""),
         ControlDocs.Response(
             "The misspelled fields.",
-            """{"Misspelled": ["Node.NodeClas: is not a known member and was ignored. Did you mean NodeClass?"]}"""),
-        "Nod: is not a known member. Did you mean Node?");
+            """{"Misspelled": ["Node.NodeClas: is not a known field and was ignored. Did you mean NodeClass?"]}"""),
+        "Nod: is not a known field. Did you mean Node?");
 }

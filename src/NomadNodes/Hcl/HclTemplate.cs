@@ -88,7 +88,8 @@ internal static partial class HclTemplate
         {
             var index = expressions.Current.Index;
             var sign = text[index];
-            return HclMatch.Failure(index, $"{sign}{{ begins a variable or an expression. Write {sign}{sign}{{ for the text {sign}{{");
+            return HclMatch.Failure(
+                index, $"{sign}{{ begins a variable or an expression. Write {sign}{sign}{{ for the characters {sign}{{");
         }
 
         var value = text.ToString().Replace("$${", "${", StringComparison.Ordinal).Replace("%%{", "%{", StringComparison.Ordinal);

@@ -103,7 +103,7 @@ public sealed class SelectionTests
 
         Assert.StartsWith("headers.X-Nomad-Token: is a secret", Assert.Single(filter.Errors));
         Assert.Equal(["RequestHeaders.X-Nomad-Token", "EqualTo"], rule.Errors.Select(error => error.Split(':')[0]));
-        Assert.Contains("query: is not a JSON object of texts", await malformed.Content.ReadAsStringAsync());
+        Assert.Contains("query: is not a JSON object of strings", await malformed.Content.ReadAsStringAsync());
     }
 
     private static async Task<IEnumerable<int>> NumbersAsync(NomadServer nomad, RequestFilter filter) =>

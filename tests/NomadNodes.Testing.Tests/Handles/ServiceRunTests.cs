@@ -68,7 +68,7 @@ public sealed class ServiceRunTests
         await delayed;
         var waiting = await StepAsync(client, "1m");
 
-        Assert.Equal("A request of the service is neither answered nor blocked.", (string)busy["Reason"]!);
+        Assert.Equal("A request of the service is neither finished nor blocked.", (string)busy["Reason"]!);
         Assert.Equal((false, true), ((bool)busy["Waiting"]!, (bool)waiting["Waiting"]!));
         Assert.True((DateTimeOffset)waiting["Now"]! > (DateTimeOffset)busy["Now"]!);
     }

@@ -59,7 +59,7 @@ public sealed class NomadSweepTests
               The exception is HttpRequestException at PLACE.
               These requests have failed, with Nomad 2.0:
                 at 00:00:00: request 1: GET /v1/nodes: 500 Internal Server Error (fault rule sweep-error)
-              A sweep has caused this trouble:
+              A sweep has injected these failures:
                 at 00:00:00: the fault rule sweep-error was applied to /v1/nodes
             To repeat this run alone: NomadSweep.RunAsync(…, o => o.Only = "GET /v1/nodes#1:error")
             """.ReplaceLineEndings(),

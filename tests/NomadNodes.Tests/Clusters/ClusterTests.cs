@@ -222,7 +222,7 @@ public sealed class ClusterTests : ClusterTest
         "a",
         """{"Clock": {"Now": "2030-01-01T00:00:00Z"}}""",
         "Now: is only valid with the Mode manual. Other clocks start at the real time.")]
-    [InlineData("a", """{"Sead": "demo"}""", "Sead: is not a known member. Did you mean Seed?")]
+    [InlineData("a", """{"Sead": "demo"}""", "Sead: is not a known field. Did you mean Seed?")]
     public async Task Make_IsRejected_IfItDoesNotFit(string name, string? body, string error)
     {
         Assert.Equal([error], await Server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/clusters/{name}", body));

@@ -156,7 +156,7 @@ public sealed class BootTests : IAsyncLifetime
     [InlineData("PUT", "nodes", """[{"JoinAfter": "1s"}, 7]""", "Nodes[1]: has the wrong type")]
     [InlineData("PUT", "nodes", """{"Nodes": [{"Status": "down"}], "JoinAfter": "1s"}""", "Nodes[0].Status: a machine with JoinAfter")]
     [InlineData("POST", "nodes/scale", """{"Count": 1, "Template": {"JoinAfter": "soon"}}""", "Template.JoinAfter: is not a duration")]
-    [InlineData("POST", "nodes/scale", """{"Count": 1, "JoinsAfter": "1s"}""", "JoinsAfter: is not a known member.")]
+    [InlineData("POST", "nodes/scale", """{"Count": 1, "JoinsAfter": "1s"}""", "JoinsAfter: is not a known field.")]
     public async Task WrongTime_IsRejected(string method, string path, string body, string error) => Assert.StartsWith(
         error,
         Assert.Single(await _server.ErrorsAsync(HttpStatusCode.BadRequest, method, $"/_emulator/{path}", body)),

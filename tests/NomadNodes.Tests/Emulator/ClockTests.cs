@@ -61,7 +61,7 @@ public sealed class ClockTests : IAsyncLifetime
     [Fact]
     public async Task UnknownMember_IsRejected_WithThoseThatCanBeSent() =>
         Assert.Equal(
-            ["Until: is not a known member. The members are By, To."],
+            ["Until: is not a known field. The fields are By, To."],
             await _server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", "/_emulator/clock/advance", """{"Until": "1s"}"""));
 
     [Fact]

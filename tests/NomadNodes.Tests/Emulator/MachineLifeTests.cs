@@ -173,7 +173,7 @@ public sealed class MachineLifeTests : MachineTest
     [Theory]
     [InlineData("""{"JoinAfter": 90}""", "JoinAfter: is not a duration")]
     [InlineData("""{"ReadyAfter": "8761h"}""", "ReadyAfter: is not a duration")]
-    [InlineData("""{"Name": "other"}""", "Name: is not a known member")]
+    [InlineData("""{"Name": "other"}""", "Name: is not a known field")]
     [InlineData("""{"Meta": ["a"]}""", "Meta: has the wrong type")]
     [InlineData("""{"ExtraAttributes": {"kernel.version": 6}}""", "ExtraAttributes")]
     [InlineData("[]", "The body is not a JSON object")]

@@ -6,7 +6,7 @@ namespace NomadNodes.Tests.Emulator;
 /// <summary>Calls about a node that change nothing.</summary>
 public sealed class NodeCallValidationTests(TestServer server) : IClassFixture<TestServer>
 {
-    private const string Empty = "is not a known member. Send an empty object or no body.";
+    private const string Empty = "is not a known field. Send an empty object or no body.";
     private const string NoList = "The body is not a list of events. Send [{\"Message\": \"…\", \"Subsystem\": \"Driver\"}].";
     private const string Statuses = "is not one of initializing, ready, down, disconnected.";
     private const string Wrong = "has the wrong type or is out of range.";
@@ -17,7 +17,7 @@ public sealed class NodeCallValidationTests(TestServer server) : IClassFixture<T
         { "status", """{"Status": null}""", ["Status: is missing. Use one of initializing, ready, down, disconnected."] },
         { "status", """{"Status": "redy"}""", [$"Status: 'redy' {Statuses} Did you mean ready?"] },
         { "status", """{"Status": 1}""", [$"Status: {Wrong}"] },
-        { "status", """{"State": "ready"}""", ["State: is not a known member. Did you mean Status?"] },
+        { "status", """{"State": "ready"}""", ["State: is not a known field. Did you mean Status?"] },
         { "status", """["ready"]""", ["The body is not a JSON object."] },
         { "events", null, [NoList] },
         { "events", "[]", [NoList] },
@@ -32,7 +32,7 @@ public sealed class NodeCallValidationTests(TestServer server) : IClassFixture<T
         { "silence", null, ["Silent: is missing. Use true or false."] },
         { "silence", """{"Silent": null}""", ["Silent: is missing. Use true or false."] },
         { "silence", """{"Silent": "yes"}""", [$"Silent: {Wrong}"] },
-        { "silence", """{"Reachable": true, "Silent": true}""", ["Reachable: is not a known member. The members are Silent."] },
+        { "silence", """{"Reachable": true, "Silent": true}""", ["Reachable: is not a known field. The fields are Silent."] },
         { "reachable", "{}", ["Reachable: is missing. Use true or false."] },
         { "reachable", """{"Reachable": 0}""", [$"Reachable: {Wrong}"] },
     };

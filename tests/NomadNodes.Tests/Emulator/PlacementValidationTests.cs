@@ -14,7 +14,7 @@ public sealed class PlacementValidationTests : ServerTest
         + """ {"Name": "b", "Tasks": [{"Name": "t", "Driver": "d"}]}]}""";
 
     private const string Members =
-        "The members are ID, Namespace, JobID, Job, TaskGroup, Name, NodeID, EvalID, DeploymentID, PreviousAllocation, DesiredStatus, "
+        "The fields are ID, Namespace, JobID, Job, TaskGroup, Name, NodeID, EvalID, DeploymentID, PreviousAllocation, DesiredStatus, "
         + "DesiredDescription, ClientStatus, ClientDescription, Healthy, CreateTime.";
 
     /// <summary>A body and its errors. The job "two" and the allocation There exist.</summary>
@@ -26,7 +26,7 @@ public sealed class PlacementValidationTests : ServerTest
         { "[null, {}]", ["Allocations[0]: is null. Give it a value or leave it out."] },
         {
             $$"""[{{{Node}}, "JobID": "two", "TaskGroup": "a", "Status": "running"}]""",
-            [$"Allocations[0].Status: is not a known member. {Members}"]
+            [$"Allocations[0].Status: is not a known field. {Members}"]
         },
         { $$"""{{{Node}}, "JobID": 5}""", ["JobID: has the wrong type or is out of range."] },
         { $$"""{{{Node}}, "JobID": "nope"}""", ["JobID: the job 'nope' does not exist in the namespace 'default'."] },

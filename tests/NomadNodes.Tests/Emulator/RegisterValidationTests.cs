@@ -22,7 +22,7 @@ public sealed class RegisterValidationTests(TestServer server) : IClassFixture<T
         },
         {
             "{\"\\ud800\": {}}",
-            ["The body is not valid JSON: A text has a \\u escape that is half a surrogate pair. Add the other half (line 1, byte 2)."]
+            ["The body is not valid JSON: A string has a \\u escape that is half a surrogate pair. Add the other half (line 1, byte 2)."]
         },
         { "{\"Name\": \"\\ud800\"}", [$"Name: {Wrong}"] },
         { "{\"Attributes\": {\"\\ud800\": \"\"}}", [$"Attributes: {Wrong}"] },
@@ -120,10 +120,10 @@ public sealed class RegisterValidationTests(TestServer server) : IClassFixture<T
 
         { """{"Nodes": {}}""", [NoList] },
         { """{"Nodes": [], "Fill": 1}""", ["Fill: is not true or false."] },
-        { """{"Nodes": [], "Fil": true}""", ["Fil: is not a known member. Did you mean Fill?"] },
+        { """{"Nodes": [], "Fil": true}""", ["Fil: is not a known field. Did you mean Fill?"] },
         {
             """{"Nodes": null, "Fill": "yes", "Count": 3}""",
-            ["Count: is not a known member. The members are Nodes, Fill, JoinAfter, ReadyAfter.", "Fill: is not true or false.", NoList]
+            ["Count: is not a known field. The fields are Nodes, Fill, JoinAfter, ReadyAfter.", "Fill: is not true or false.", NoList]
         },
     };
 

@@ -97,29 +97,29 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
         "PUT",
         "/_emulator/state",
         """{"Nodes": [{"Staus": "ready"}, {"Staus": "ready"}]}""",
-        "Nodes[0].Staus: is not a known member and was ignored. Did you mean Status?")]
+        "Nodes[0].Staus: is not a known field and was ignored. Did you mean Status?")]
     [InlineData(
         "PUT",
         "/_emulator/state",
         """{"Nodes": [{"Name": "a"}], "nodes": [{"Name": "b"}]}""",
-        "nodes: is a duplicate member. Only one of them was used.")]
+        "nodes: is a duplicate field. Only one of them was used.")]
     [InlineData(
         "PUT",
         "/_emulator/state",
         """{"Nodes": [{"Meta": {"a": "1", "a": "2"}}]}""",
-        "Nodes[0].Meta.a: is a duplicate member. Only one of them was used.")]
+        "Nodes[0].Meta.a: is a duplicate field. Only one of them was used.")]
     [InlineData(
         "PUT",
         "/_emulator/nodes",
         """{"Name": "a", "node_pool": "gpu"}""",
-        "node_pool: is not a known member and was ignored. Did you mean NodePool?")]
+        "node_pool: is not a known field and was ignored. Did you mean NodePool?")]
     [InlineData(
         "POST",
         "/_emulator/nodes/scale",
         """{"Count": 1, "Template": {"Nam": "x"}}""",
-        "Template.Nam: is not a known member and was ignored. Did you mean Name?")]
+        "Template.Nam: is not a known field and was ignored. Did you mean Name?")]
     [InlineData(
-        "PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate member. Only one of them was used.")]
+        "PUT", "/_emulator/clock", """{"Mode": "real", "Mode": "real"}""", "Mode: is a duplicate field. Only one of them was used.")]
     public async Task MisspelledAndDuplicateMembers_AreWarnings(string method, string path, string body, string warning)
     {
         var response = await server.SendOkAsync(method, path, body);

@@ -83,7 +83,7 @@ public sealed class ScaleTests : ServerTest
     [InlineData("""{"Count": 1.5}""", "Count: 1.5 is not a whole number between 0 and 100000.")]
     [InlineData("""{"Count": 100001}""", "Count: 100001 is not a whole number between 0 and 100000.")]
     [InlineData(
-        """{"Count": 1, "Size": 2}""", "Size: is not a known member. The members are Count, Template, Pools, JoinAfter, ReadyAfter.")]
+        """{"Count": 1, "Size": 2}""", "Size: is not a known field. The fields are Count, Template, Pools, JoinAfter, ReadyAfter.")]
     [InlineData("""{"Count": 1, "Template": {"ID": "x"}}""", "Template.ID: is different for each node. Leave it out.")]
     [InlineData("""{"Count": 1, "Template": {"SecretID": "x"}}""", "Template.SecretID: is different for each node. Leave it out.")]
     [InlineData(

@@ -32,8 +32,8 @@ public sealed class JsonSyntaxTests
     [InlineData("{\"a\": hush}", "A value is not valid.")]
     [InlineData("{\"a\": 1h}", "A number is not valid.")]
     [InlineData("{\"a\": \"C:\\users\"}", "Write \\\\ for the backslash itself (line 1, byte 10).")]
-    [InlineData("{\"a\": \"hush\n}", "A text has no closing quote in its line.")]
-    [InlineData("{\"a\": \"\thush\"}", "A text contains a tab")]
+    [InlineData("{\"a\": \"hush\n}", "A string has no closing quote in its line.")]
+    [InlineData("{\"a\": \"\thush\"}", "A string contains a tab")]
     public void Mistake_IsNamed_WithoutTheContent(string text, string part)
     {
         var error = Assert.Single(ErrorsOf(text));

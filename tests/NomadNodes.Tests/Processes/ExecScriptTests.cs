@@ -20,7 +20,10 @@ public sealed class ExecScriptTests : IDisposable
     [ToolsFact("sh", "curl")]
     public async Task EndOfABusyMachine_Fails_UnlessItIsAllowedOrNotTheScripts()
     {
-        Assert.Contains("The script exited with 0, and ended running work", await _scripts.RunAsync(1, "boot"), StringComparison.Ordinal);
+        Assert.Contains(
+            "The script exited with 0, but terminated a machine or purged a node that ran jobs",
+            await _scripts.RunAsync(1, "boot"),
+            StringComparison.Ordinal);
         await _scripts.RunAsync(0, "boot", "--allow", "removed-while-running");
         await _scripts.RunAsync(0, """boot -d '{"ByService": false}'""", "--strict");
     }

@@ -91,7 +91,7 @@ public sealed class ExecTests : IDisposable
         Assert.Equal(
             """
             nomadnodes: warning: ignored-parameter (2 times): Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=1. Did you mean per_page?
-            nomadnodes: warning: ignored-member: In the cluster other: Nomad ignores the member 'Descripton'. First request: POST /v1/node/pools. Did you mean Description?
+            nomadnodes: warning: ignored-member: In the cluster other: Nomad ignores the field 'Descripton'. First request: POST /v1/node/pools. Did you mean Description?
 
             """,
             errors);

@@ -80,7 +80,7 @@ internal sealed record ActivitySample
     /// <summary>Gets the places in the source code that hold the clock.</summary>
     public IReadOnlyList<string> Holders { get; init; } = [];
 
-    /// <summary>Gets the server's text for a request that is neither answered nor blocked, or null if there is none.</summary>
+    /// <summary>Gets the server's text for a request that is neither finished nor blocked, or null if there is none.</summary>
     public string? RequestInProgress { get; init; }
 
     public bool IsInCallback { get; init; }

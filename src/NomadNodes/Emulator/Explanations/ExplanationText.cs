@@ -24,7 +24,7 @@ internal static class ExplanationText
                 ? OfRequests(requests, explanation.Now, version)
                 : ["Nothing is known of the service's requests, because Journal:Capacity is 0."],
             .. List("These jobs wait:", explanation.Jobs, OfJob),
-            .. List("These drains have not ended:", drains[false].ToList(), drain => [OfDrain(drain)]),
+            .. List("These drains are still in progress:", drains[false].ToList(), drain => [OfDrain(drain)]),
             .. List("These nodes remain after their drain:", explanation.Drained, node => [OfLeft(node)]),
             .. OfMistakes(explanation.Warnings, explanation.Hints),
             .. List("Clutter has added these drains:", drains[true].ToList(), drain => [OfDrain(drain)]),
@@ -59,7 +59,7 @@ internal static class ExplanationText
     ];
 
     private static string[] OfDisturbances(IReadOnlyList<Disturbance> disturbances, bool isOfSweep) => List(
-        isOfSweep ? "A sweep has caused this trouble:" : "The test has caused this trouble:",
+        isOfSweep ? "A sweep has injected these failures:" : "The test has injected these failures:",
         disturbances.Where(one => one.IsOfSweep == isOfSweep).ToList(),
         one => one.Count == 1
             ? [$"at {TimeOf(one.Time)}: {one.Text}"]
@@ -83,7 +83,7 @@ internal static class ExplanationText
 
     private static IEnumerable<string> OfServer(Explanation explanation)
     {
-        const string Leaderless = "Requests that need the leader wait or fail, and the scheduler, drains and clients stand still.";
+        const string Leaderless = "Requests that need the leader wait or fail, and the scheduler, drains and clients are paused.";
         var condition = explanation.Condition;
         (bool Applies, string Text)[] lines =
         [

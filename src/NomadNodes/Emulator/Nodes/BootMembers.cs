@@ -105,7 +105,7 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
             return time;
         }
 
-        errors.Add($"{place}{name}: is not a duration between 0s and {Longest.TotalHours}h. Use a text such as \"90s\".");
+        errors.Add($"{place}{name}: is not a duration between 0s and {Longest.TotalHours}h. Use a string such as \"90s\".");
         return null;
     }
 }

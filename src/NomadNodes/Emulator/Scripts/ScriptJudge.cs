@@ -30,7 +30,7 @@ internal static class ScriptJudge
     {
         if (HarmOf(first) is { } harm)
         {
-            return Fail(first.HungAfter is null ? $"{Exit(first)}, and {harm}" : harm);
+            return Fail(first.HungAfter is null ? $"{Exit(first)}, {(first.Code == 0 ? "but" : "and")} {harm}" : harm);
         }
 
         if (clean is null)
@@ -122,7 +122,7 @@ internal static class ScriptJudge
         : null;
 
     private static string? HarmOf(ScriptEnd end) =>
-        end.LostWork is { } warning ? $"ended running work: {warning}"
+        end.LostWork is { } warning ? $"terminated a machine or purged a node that ran jobs: {warning}"
         : end.HungAfter is { } limit ? $"hangs: it has not ended within {DurationText.Of(limit)} of real time"
         : null;
 

@@ -96,7 +96,7 @@ internal static class PoolFile
             case { Value: HclLiteral { Token: var token } } when !isBlock:
                 return ReadLiteral(item, token, member, errors);
             default:
-                var wanted = isBlock ? $"a block, such as {item.Keys[0].Value} {{ … }}" : "a text in quotes, such as \"web\"";
+                var wanted = isBlock ? $"a block, such as {item.Keys[0].Value} {{ … }}" : "a string in quotes, such as \"web\"";
                 errors.Add($"{PlaceOf(item)}: has the wrong type. Use {wanted}.");
                 return null;
         }
@@ -123,7 +123,7 @@ internal static class PoolFile
 
         if (token.Kind is HclTokenKind.Ident || text is null)
         {
-            var problem = isNumber ? "is not a valid number" : text == "null" ? "is null" : "is a variable, or a text without quotes";
+            var problem = isNumber ? "is not a valid number" : text == "null" ? "is null" : "is a variable, or a string without quotes";
             errors.Add($"{PlaceOf(item)}: {problem}. {OnlyLiterals}");
             return null;
         }

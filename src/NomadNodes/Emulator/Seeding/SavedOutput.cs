@@ -76,7 +76,7 @@ internal static class SavedOutput
 
         List<string> known = [.. pool.Properties.Concat(ModelJson.Default.Node.Properties).Select(member => member.Name)];
         var misspelling = others.Find(name => !ModelJson.Default.Node.HasMember(name)) is { } unknown
-            ? $" {unknown} is a member of neither.{Suggestion.Sentence(unknown, known)}"
+            ? $" {unknown} is a field of neither.{Suggestion.Sentence(unknown, known)}"
             : "";
         return $"{source} has a Name, but does not show whether it is a node pool or a node. "
             + $"Put it into {{\"{NodePools}\": […]}} or {{\"{Nodes}\": […]}}.{misspelling}";

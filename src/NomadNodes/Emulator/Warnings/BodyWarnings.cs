@@ -78,7 +78,7 @@ internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets)
 
     private void ReportIgnored(HttpContext context, Shape shape, string place, string name) =>
         warnings.Report(WarningKind.IgnoredMember, place + name, (context, secrets, shape, place, name), static seen => new Mistake(
-            $"Nomad ignores the member '{seen.place}{seen.name}'.",
+            $"Nomad ignores the field '{seen.place}{seen.name}'.",
             RequestText.Of(seen.context, seen.secrets),
             Advise(seen.name, seen.shape)));
 

@@ -11,8 +11,8 @@ namespace NomadNodes.Emulator;
 /// </summary>
 internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents) : IDetector, IStatefulService
 {
-    private const string DrainFirst = $"Drain the node, and end its machine only when {NodeText.AllocationsHaveEnded}";
-    private const string IfIntended = " If the test itself ends the machine, send ByService: false.";
+    private const string DrainFirst = $"Drain the node, and terminate its machine only when {NodeText.AllocationsHaveEnded}";
+    private const string IfIntended = " If the test itself terminates the machine, send ByService: false.";
 
     private readonly Lock _lock = new();
     private Dictionary<UuidKey, ClientRequests> _requests = [];

@@ -37,7 +37,7 @@ public sealed class ScriptGuideTests : IDisposable
         await FollowAsync(only with
         {
             Files = new Dictionary<string, string>(Hook.Files) { ["hook.sh"] = careless },
-            Failure = "The script exited with 0, and ended running work",
+            Failure = "The script exited with 0, but terminated a machine or purged a node that ran jobs",
         });
     }
 

@@ -42,7 +42,7 @@ public sealed class FailedCheckTests : WarningTest
 
         Assert.Collection(
             (await ExplanationAsync(Server, check))!.Split('\n'),
-            line => Assert.Equal("The test has caused this trouble:", line),
+            line => Assert.Equal("The test has injected these failures:", line),
             line => Assert.Equal("  2 times from 00:00:00 to 00:00:05: the fault rule f was applied to /v1/jobs", line),
             line => Assert.Equal("  at 00:00:05: the condition was set: lagging", line),
             line => Assert.Equal("  at 00:00:10: the condition was cleared", line),

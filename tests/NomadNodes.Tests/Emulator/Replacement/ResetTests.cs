@@ -74,7 +74,7 @@ public sealed class ResetTests : ServerTest
     [InlineData("""{"Edition": "pro"}""", "Edition: 'pro' is not one of enterprise, community.")]
     [InlineData("""{"Acl": "yes"}""", "Acl: has the wrong type or is out of range.")]
     [InlineData("""{"Seed": 1e999}""", "Seed: has the wrong type or is out of range.")]
-    [InlineData("""{"Sead": "empty"}""", "Sead: is not a known member. Did you mean Seed?")]
+    [InlineData("""{"Sead": "empty"}""", "Sead: is not a known field. Did you mean Seed?")]
     [InlineData("""["empty"]""", "The body is not a JSON object.")]
     [InlineData("null", "The body is not a JSON object.")]
     [InlineData("{\"Seed\": }", "The body is not valid JSON: A value is missing (line 1, byte 10).")]

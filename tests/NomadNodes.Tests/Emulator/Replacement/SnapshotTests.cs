@@ -219,10 +219,10 @@ public sealed class SnapshotTests : ServerTest
 
     [Theory]
     [InlineData("PUT", Snapshot, "Send an empty object or no body.")]
-    [InlineData("POST", $"{Snapshot}/restore", "The members are AsNomad.")]
+    [InlineData("POST", $"{Snapshot}/restore", "The fields are AsNomad.")]
     public async Task Call_IsRejected_IfItsBodyHasOtherMembers(string method, string path, string hint) =>
         Assert.Equal(
-            [$"Index: is not a known member. {hint}"],
+            [$"Index: is not a known field. {hint}"],
             await Server.ErrorsAsync(HttpStatusCode.BadRequest, method, path, """{"Index": 8}"""));
 
     private async Task<string> ReadStateAsync() => (await Server.SendAsync("GET", "/_emulator/state")).Text;

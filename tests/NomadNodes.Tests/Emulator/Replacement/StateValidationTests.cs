@@ -72,7 +72,7 @@ public sealed class StateValidationTests(TestServer server) : IClassFixture<Test
         { "Index", "-1", [$"Index: {Wrong}"] },
         { "Index", "1e30", [$"Index: {Wrong}"] },
         { "Index", "\"20\"", [$"Index: {Wrong}"] },
-        { "Indexx", "1", ["Indexx: is not a known member. Did you mean Index?"] },
+        { "Indexx", "1", ["Indexx: is not a known field. Did you mean Index?"] },
         { "Identity", null, [$"Identity.ServerID: {NoUuid}", $"Identity.SigningKeyID: {NoUuid}"] },
         { "Identity/ServerID", "\"me\"", [$"Identity.ServerID: {NoUuid}"] },
         { "Identity/SigningKeyID", "null", [$"Identity.SigningKeyID: {NoUuid}"] },

@@ -49,8 +49,8 @@ public sealed class ScriptJudgeTests
     [InlineData("b closed", null, null, null, "Passed")]
     [InlineData("error", null, null, null, "Failed exited with 3")]
     [InlineData("hint", null, null, null, "Failed exited with 0, and got unread-page")]
-    [InlineData("harm", null, null, null, "Failed exited with 0, and ended running work: a was busy")]
-    [InlineData("harm", "done", null, null, "Failed exited with 0, and ended running work: a was busy")]
+    [InlineData("harm", null, null, null, "Failed exited with 0, but terminated a machine or purged a node that ran jobs: a was busy")]
+    [InlineData("harm", "done", null, null, "Failed exited with 0, but terminated a machine or purged a node that ran jobs: a was busy")]
     [InlineData("hang", "done", null, null, "Failed hangs: it has not ended within 9s of real time")]
     [InlineData("hint", "done", null, null, "Failed exited with 0, and got unread-page")]
     [InlineData("done", "done", null, null, "Passed")]
@@ -81,7 +81,12 @@ public sealed class ScriptJudgeTests
     [InlineData("error", "done", "b closed", null, "NeedsCleanSecondStart")]
     [InlineData("error", "done", "b closed", "error", "Failed exited with 3, and after a second start, b is still ineligible")]
     [InlineData("idle", "done", "hint", "done", "Failed exited with 0 without a change, and a second start got unread-page")]
-    [InlineData("error", "done", "harm", "done", "Failed exited with 3, and a second start ended running work: a was busy")]
+    [InlineData(
+        "error",
+        "done",
+        "harm",
+        "done",
+        "Failed exited with 3, and a second start terminated a machine or purged a node that ran jobs: a was busy")]
     [InlineData("error, b closed", "done", "b closed", "b gone", "NotTested exited with 3, and b is still ineligible")]
     [InlineData("error", "done", "harm", "harm", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
     [InlineData("error", "done", "hang", "hang", "NotTested exited with 3, and left the nodes and pools as the clean run does")]

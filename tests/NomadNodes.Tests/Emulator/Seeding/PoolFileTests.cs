@@ -45,11 +45,11 @@ public sealed class PoolFileTests
     public void Duration_CanBeNanoseconds() => Assert.Equal(5_000, Read("node_identity_ttl = 5e3").NodeIdentityTTL);
 
     [Theory]
-    [InlineData("description = \"${var.x}\"", "At 2:16: ${ begins a variable or an expression. Write $${ for the text ${.")]
+    [InlineData("description = \"${var.x}\"", "At 2:16: ${ begins a variable or an expression. Write $${ for the characters ${.")]
     [InlineData("description = <<E\n${var.x}\nE", "At 3:1: ${ begins a variable")]
-    [InlineData("description = \"%{ if true }a%{ endif }\"", "Write %%{ for the text %{.")]
+    [InlineData("description = \"%{ if true }a%{ endif }\"", "Write %%{ for the characters %{.")]
     [InlineData("description = 1 + 2", "Values must be literals")]
-    [InlineData("description = var.x", "description (line 2): is a variable, or a text without quotes.")]
+    [InlineData("description = var.x", "description (line 2): is a variable, or a string without quotes.")]
     [InlineData("description = null", "description (line 2): is null.")]
     [InlineData("description = \"C:\\apps\"", "Write \\\\ for the backslash itself.")]
     [InlineData("description = \"\\ud800\"", "a backslash begins one of")]

@@ -114,7 +114,7 @@ public sealed class SavedOutputTests : ServerTest
         var response = await Server.SendOkAsync("PUT", "/_emulator/state", saved.ToJsonString());
 
         Assert.StartsWith(
-            $"{(name.Contains("pool", StringComparison.Ordinal) ? "NodePools" : "Nodes")}[0].Newer: is not a known member and was ignored.",
+            $"{(name.Contains("pool", StringComparison.Ordinal) ? "NodePools" : "Nodes")}[0].Newer: is not a known field and was ignored.",
             Assert.Single(response.GetProperty("Warnings").EnumerateArray()).GetString(),
             StringComparison.Ordinal);
     }
@@ -212,10 +212,10 @@ public sealed class SavedOutputTests : ServerTest
     [InlineData("""{"NodeMaxAllocs": "4"}""", "NodeMaxAllocs", "a whole number, such as 64")]
     [InlineData("""{"NodeResources": {"Cpu": {"TotalCpuCores": -1}}}""", "TotalCpuCores", "a whole number from 0 to 65535, such as 64")]
     [InlineData("""{"Drain": "yes"}""", "Drain", "a boolean without quotes, such as true")]
-    [InlineData("""{"Meta": {"rack": 7}}""", "Meta", "an object whose values are texts in quotes, such as {\"rack\": \"7\"}")]
+    [InlineData("""{"Meta": {"rack": 7}}""", "Meta", "an object whose values are strings, such as {\"rack\": \"7\"}")]
     [InlineData("""{"Events": {}}""", "Events", "a list, such as [{\"Message\": …}]")]
     [InlineData("""{"Events": [{"Timestamp": 1}]}""", "Timestamp", "a time in the form of RFC 3339, such as \"2026-01-31T12:00:00Z\"")]
-    [InlineData("""{"Drivers": {"a.b": {"HealthDescription": 1}}}""", "HealthDescription", "a text in quotes, such as \"web\"")]
+    [InlineData("""{"Drivers": {"a.b": {"HealthDescription": 1}}}""", "HealthDescription", "a string in quotes, such as \"web\"")]
     [InlineData("""{"DrainStrategy": {"Deadline": "1d"}}""", "Deadline", "a duration, such as \"1h30m\", or a whole number of nanoseconds")]
     public async Task WrongType_GetsTheRightOne_WithAnExample(string node, string member, string wanted)
     {

@@ -21,7 +21,7 @@ public sealed class ValueAdviceTests : ServerTest
     [InlineData("PUT", "faults", """{"Condition": {"Lagging": true, "For": 60}}""", Duration)]
     [InlineData("PUT", "state", """{"Name": "gpu", "Meta": {"a": "b"}}""", "Put it into {\"NodePools\": […]}")]
     [InlineData("PUT", "state", """{"Name": "gpu", "Descripton": "a"}""", "Did you mean Description?")]
-    [InlineData("PUT", "state", """{"Name": "mine", "Nodes": []}""", "Name: is not a known member.")]
+    [InlineData("PUT", "state", """{"Name": "mine", "Nodes": []}""", "Name: is not a known field.")]
     [InlineData("PUT", "state", """{"Nodes": [{"Meta": "System.Collections.Hashtable"}]}""", "-Depth")]
     [InlineData("PUT", "state", """{"Jobs": [{"ID": "web", "TaskGroups": " "}]}""", "-Depth")]
     [InlineData("PUT", "state", """{"Job": {"ID": "web", "TaskGroups": [{"Tasks": [{"Config": "@{image=a}"}]}]}}""", "-Depth")]

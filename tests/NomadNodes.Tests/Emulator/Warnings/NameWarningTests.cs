@@ -79,7 +79,7 @@ public sealed class NameWarningTests : WarningTest
         await Server.SendAsync("PUT", $"/v1/node/{path.Replace("ID", Nodes[0], StringComparison.Ordinal)}", body);
 
         var text = (await SingleAsync("ignored-member")).Text;
-        Assert.StartsWith($"Nomad ignores the member '{name}'. First request: PUT /v1/node/", text, StringComparison.Ordinal);
+        Assert.StartsWith($"Nomad ignores the field '{name}'. First request: PUT /v1/node/", text, StringComparison.Ordinal);
         Assert.EndsWith(advice, text, StringComparison.Ordinal);
     }
 
@@ -162,6 +162,6 @@ public sealed class NameWarningTests : WarningTest
         Assert.Collection(
             Log,
             line => Assert.Contains("ignored-parameter: Nomad ignores the parameter 'x0y", line, StringComparison.Ordinal),
-            line => Assert.Contains("ignored-member: Nomad ignores the member 'x'", line, StringComparison.Ordinal));
+            line => Assert.Contains("ignored-member: Nomad ignores the field 'x'", line, StringComparison.Ordinal));
     }
 }

@@ -186,9 +186,9 @@ internal sealed record FaultCount(FaultRule Rule, long Matched, long Applied, lo
         (0, { Skip: > 0 } or { Probability: < 1 }) => "Skip or Probability let them pass",
         (0, _) => "they have no response yet",
         (_, { AfterWrite: true }) => "the server rejected them, so there was no write to fail",
-        (_, { NoLeader: true }) => "they were answered before they needed the leader",
+        (_, { NoLeader: true }) => "they got their response before they needed the leader",
         (_, { Truncate: not null }) => "their responses were not longer than Truncate",
-        (_, { StartsTrouble: true }) => "the server was already in that trouble",
+        (_, { StartsTrouble: true }) => "the server was already in that condition",
         (_, { OnlyEditsHeaders: true }) => "their responses did not have the header that the rule changes",
         _ => "their clients left before there was a response",
     };

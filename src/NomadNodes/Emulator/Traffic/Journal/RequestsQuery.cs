@@ -77,7 +77,7 @@ internal sealed class RequestsQuery
         var pointer = _query.Text("pointer");
         if (pointer is null && _query.Text("equals") is not null)
         {
-            _errors.Add("equals: needs a pointer. Add pointer=/Some/Member.");
+            _errors.Add("equals: needs a pointer. Add pointer=/Some/Field.");
         }
 
         return new JournalQuery
@@ -111,7 +111,7 @@ internal sealed class RequestsQuery
         }
         catch (JsonException)
         {
-            _errors.Add($"{name}: is not a JSON object of texts. Use a form such as {example}: * is any value, and null is absent.");
+            _errors.Add($"{name}: is not a JSON object of strings. Use a form such as {example}: * is any value, and null is absent.");
             return [];
         }
     }

@@ -32,10 +32,10 @@ internal sealed class StoppingTaskHints(ClusterWarnings warnings) : IDetector, I
         if (isOfService && end.Stopping.Count > 0)
         {
             warnings.Report(HintKind.EndedWhileStopping, subject: "", (end, drain), static seen => new Mistake(
-                $"The machine of {NodeText.NameOf(seen.end.Node)} was ended after a forced or expired drain, "
-                    + $"while {NodeText.Of(seen.end.Stopping)} still stopped.",
+                $"The machine of {NodeText.NameOf(seen.end.Node)} was turned off after a forced or expired drain, "
+                    + $"while {NodeText.Of(seen.end.Stopping)} had not stopped yet.",
                 seen.drain is null ? null : RequestText.Of(seen.drain),
-                $"Such a drain ends before its tasks. Wait until {NodeText.AllocationsHaveEnded}"));
+                $"Such a drain is complete before its tasks have stopped. Wait until {NodeText.AllocationsHaveEnded}"));
         }
     }
 

@@ -138,13 +138,13 @@ internal static class CheckedJson
         {
             if (++count <= MaxUnknownMembers)
             {
-                errors.Add($"{name}: is not a known member. {Advice(name, members)}");
+                errors.Add($"{name}: is not a known field. {Advice(name, members)}");
             }
         }
 
         if (count > MaxUnknownMembers)
         {
-            errors.Add($"{count - MaxUnknownMembers} more members are not known.");
+            errors.Add($"{count - MaxUnknownMembers} more fields are not known.");
         }
     }
 
@@ -158,7 +158,7 @@ internal static class CheckedJson
         catch (InvalidOperationException)
         {
             // JsonProperty throws this exception for an escaped unpaired surrogate.
-            throw new JsonException("a member's name is half a surrogate pair.");
+            throw new JsonException("the name of a field is half a surrogate pair.");
         }
     }
 
@@ -204,7 +204,7 @@ internal static class CheckedJson
 
         return Suggestion.Nearest(name, members) is { } nearest
             ? $"Did you mean {nearest}?"
-            : $"The members are {string.Join(", ", members)}.";
+            : $"The fields are {string.Join(", ", members)}.";
     }
 
     private static string Named(string place, string source) => place.Length == 0 ? source : place;

@@ -61,7 +61,7 @@ internal static class JsonSyntax
 
                 if (reader.ValueIsEscaped && !IsText(ref reader))
                 {
-                    return ((int)reader.TokenStartIndex, @"A text has a \u escape that is half a surrogate pair. Add the other half");
+                    return ((int)reader.TokenStartIndex, @"A string has a \u escape that is half a surrogate pair. Add the other half");
                 }
 
                 (last, end) = (reader.TokenType, (int)reader.BytesConsumed);
@@ -114,13 +114,13 @@ internal static class JsonSyntax
             [(byte)'"', ..] => ExplainText(text, at) is var (place, problem) ? (place, problem) : (text.Length, incomplete),
             [(byte)'{' or (byte)'[', ..] when !isName => (at, TooDeep),
             var rest when rest.IndexOfAny(",:]}"u8) < 0 => (text.Length, incomplete),
-            [(byte)'\'', ..] or [0xE2, 0x80, >= 0x98 and <= 0x9F, ..] => (at, "Texts and names need straight double quotes (\")"),
+            [(byte)'\'', ..] or [0xE2, 0x80, >= 0x98 and <= 0x9F, ..] => (at, "Strings and names need straight double quotes (\")"),
             [(byte)'#' or (byte)'/', ..] => (at, "A comment begins with //, or is between /* and */"),
             _ when isName => (at, "A name in double quotes is missing"),
             [(byte)',' or (byte)'}' or (byte)']', ..] => (at, "A value is missing"),
             [(>= (byte)'0' and <= (byte)'9') or (byte)'-' or (byte)'+' or (byte)'.', ..] =>
-                (at, "A number is not valid. Use a form such as 64 or 0.5, or double quotes for a text"),
-            _ => (at, "A value is not valid. Use double quotes for a text, or true, false or null in lower case"),
+                (at, "A number is not valid. Use a form such as 64 or 0.5, or double quotes for a string"),
+            _ => (at, "A value is not valid. Use double quotes for a string, or true, false or null in lower case"),
         };
     }
 
@@ -136,9 +136,9 @@ internal static class JsonSyntax
                     var next = SkipBlanks(text, at + 1);
                     return next < text.Length ? (next, "A colon is missing after the name") : null;
                 case [(byte)'\n' or (byte)'\r', ..]:
-                    return (start, @"A text has no closing quote in its line. Write \n for a line break");
+                    return (start, @"A string has no closing quote in its line. Write \n for a line break");
                 case [< (byte)' ', ..]:
-                    return (at, @"A text contains a tab or another control character. Write an escape, such as \t");
+                    return (at, @"A string contains a tab or another control character. Write an escape, such as \t");
                 case [(byte)'\\', .. var rest] when !IsEscape(rest):
                     return (at, @"A backslash does not begin an escape. Write \\ for the backslash itself");
                 case [(byte)'\\', ..]:

@@ -132,12 +132,12 @@ internal static class MemberCheck
 
     private static void WarnOfUnknown(string name, TypeMembers members, string place, DocumentErrors errors) => errors.Warn(
         $"{members.Type.Name}.{name} is unknown",
-        () => $"{Below(place, name)}: is not a known member and was ignored.{Suggestion.Sentence(name, members.Known.Keys)}",
+        () => $"{Below(place, name)}: is not a known field and was ignored.{Suggestion.Sentence(name, members.Known.Keys)}",
         isMisspelling: () => Suggestion.Nearest(name, members.Known.Keys) is not null);
 
     private static void WarnOfDuplicate(string name, Type type, string place, DocumentErrors errors) => errors.Warn(
         $"{type.Name}.{name} is a duplicate",
-        () => $"{Below(place, name)}: is a duplicate member. Only one of them was used.");
+        () => $"{Below(place, name)}: is a duplicate field. Only one of them was used.");
 
     private static void FindInList(JsonElement list, JsonTypeInfo type, string place, DocumentErrors errors)
     {

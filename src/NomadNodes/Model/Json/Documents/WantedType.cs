@@ -10,7 +10,7 @@ namespace NomadNodes.Model;
 /// <summary>Describes the type that a value in a document must have, with an example.</summary>
 internal static partial class WantedType
 {
-    private const string Depth = " PowerShell's ConvertTo-Json writes such a text for a value that is too deep: add -Depth 100.";
+    private const string Depth = " PowerShell's ConvertTo-Json writes such a string for a value that is too deep: add -Depth 100.";
 
     /// <summary>Gets the sentence for a path, with a space before it, or an empty string if any type is valid there.</summary>
     /// <param name="root">The type of the document.</param>
@@ -65,7 +65,7 @@ internal static partial class WantedType
         var bare = Nullable.GetUnderlyingType(type.Type) ?? type.Type;
         var name = Type.GetTypeCode(bare) switch
         {
-            TypeCode.String => "a text in quotes",
+            TypeCode.String => "a string in quotes",
             TypeCode.Boolean => "a boolean without quotes",
             TypeCode.Byte => WholeNumber(byte.MinValue, byte.MaxValue),
             TypeCode.UInt16 => WholeNumber(ushort.MinValue, ushort.MaxValue),
@@ -74,8 +74,8 @@ internal static partial class WantedType
             TypeCode.Int64 => "a whole number",
             TypeCode.Double => "a number",
             _ when IsTime(bare) => "a time in the form of RFC 3339",
-            _ when bare == typeof(byte[]) => "a text in base64",
-            _ when IsTextMap(bare) => "an object whose values are texts in quotes",
+            _ when bare == typeof(byte[]) => "a string in base64",
+            _ when IsTextMap(bare) => "an object whose values are strings",
             _ when type.Kind is JsonTypeInfoKind.Enumerable => "a list",
             _ when type.Kind is not JsonTypeInfoKind.None => "an object",
             _ => null,

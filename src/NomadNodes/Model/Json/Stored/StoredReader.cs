@@ -57,7 +57,7 @@ internal ref struct StoredReader
         {
             // Finding the path also reports errors of syntax, in the words of Utf8JsonReader.
             var path = JsonPath.At(document, document.Length - reader._rest.Length);
-            throw new JsonException($"The value at {path} could not be converted to the type of its member.", error);
+            throw new JsonException($"The value at {path} could not be converted to the type of its field.", error);
         }
 
         return record ?? throw new JsonException("The document is null.");

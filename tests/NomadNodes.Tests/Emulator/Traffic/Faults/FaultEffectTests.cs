@@ -76,7 +76,7 @@ public sealed class FaultEffectTests : FaultTest
 
     [Theory]
     [InlineData("""{"Skip": 1, "Status": 503}""", "Skip or Probability let them pass")]
-    [InlineData("""{"Condition": {"Follower": true}}""", "the server was already in that trouble")]
+    [InlineData("""{"Condition": {"Follower": true}}""", "the server was already in that condition")]
     public async Task Check_SaysWhyARuleThatMatchedWasNotApplied(string rule, string reason)
     {
         await Server.SendOkAsync("PUT", "/_emulator/condition", """{"Follower": true}""");

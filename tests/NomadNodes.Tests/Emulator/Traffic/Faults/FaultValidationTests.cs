@@ -14,9 +14,9 @@ public sealed class FaultValidationTests : FaultTest
     [InlineData("", "The body is empty. Send a rule, a list of rules, or {\"Faults\": […]}.")]
     [InlineData("5", "The body is not a JSON object or list.")]
     [InlineData("""{"Faults": {}}""", "Faults: is not a list.")]
-    [InlineData("""{"Faults": [], "Drop": true}""", "Drop: is not a known member. The members are Faults.")]
-    [InlineData("""{"Drop": true, "Dellay": "1s"}""", "Dellay: is not a known member. Did you mean Delay?")]
-    [InlineData("""[{"Drop": true, "Dellay": "1s"}]""", "Faults[0].Dellay: is not a known member. Did you mean Delay?")]
+    [InlineData("""{"Faults": [], "Drop": true}""", "Drop: is not a known field. The fields are Faults.")]
+    [InlineData("""{"Drop": true, "Dellay": "1s"}""", "Dellay: is not a known field. Did you mean Delay?")]
+    [InlineData("""[{"Drop": true, "Dellay": "1s"}]""", "Faults[0].Dellay: is not a known field. Did you mean Delay?")]
     [InlineData("[null]", "Faults[0]: is null. Give it a value or leave it out.")]
     [InlineData("""{"Drop": 1}""", "Drop: has the wrong type or is out of range.")]
     [InlineData("""{"Headers": {"A": null}}""", "Headers.A: is null. Give it a value or leave it out.")]
@@ -88,7 +88,7 @@ public sealed class FaultValidationTests : FaultTest
             [
                 "Faults[1].Skip: -1 is negative. Use 0 or more.",
                 "Faults[1].Delay: 'x' " + NoDuration,
-                "Faults[2].Statuss: is not a known member. Did you mean Status?",
+                "Faults[2].Statuss: is not a known field. Did you mean Status?",
                 "Faults[2].Count: 0 is too small. Use 1 or more.",
             ],
             errors);

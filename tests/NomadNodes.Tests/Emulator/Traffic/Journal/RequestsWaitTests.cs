@@ -151,7 +151,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
     [InlineData("?pending", "pending: is empty. Give it a value or leave it out.")]
     [InlineData("?pointer=Node", "pointer: 'Node' is not a valid JSON pointer. Use a form such as /Node/ID or /Nodes/0/Name.")]
     [InlineData("?method=&path=", "method: is empty. Give it a value or leave it out.", "path: is empty. Give it a value or leave it out.")]
-    [InlineData("?equals=5", "equals: needs a pointer. Add pointer=/Some/Member.")]
+    [InlineData("?equals=5", "equals: needs a pointer. Add pointer=/Some/Field.")]
     [InlineData(
         "?path=v1", "path: 'v1' is not a valid path. It lacks its first slash. Use a form such as /v1/node/:id/drain or /v1/node/*.")]
     [InlineData(
