@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using NomadNodes.Http;
@@ -272,21 +273,33 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
 
     private async Task<string> SummarizeAsync(JsonObject seed, SortedSet<string> unsupported)
     {
-        var read = string.Join(", ", seed.Select(member => $"{member.Value!.AsArray().Count} {member.Key}"));
-        var jobs = _leftOut > 0 ? $", {_leftOut} jobs that have ended or were started by other jobs" : "";
+        var read = string.Join(", ", seed.Select(member => Count(member.Value!.AsArray().Count, NounOf(member.Key))));
+        var jobs = _leftOut > 0 ? $", {Count(_leftOut, "job")} (finished, or started by another job)" : "";
         var redacted = _secrets.Redacted > 0
-            ? $" {_secrets.Redacted} values in jobs that may be secret were replaced with '{SecretNames.Redacted}' "
-                + "(--keep-values keeps them)."
+            ? $" The export replaced {Count(_secrets.Redacted, "value")} in jobs with '{SecretNames.Redacted}', because such values may be "
+                + "secret (--keep-values keeps them)."
             : "";
         var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
         var metadata = _withoutLayers > 0
-            ? $" The clients of {_withoutLayers} ready nodes did not return their metadata, so all of it is static in the seed."
+            ? $" The metadata of {Count(_withoutLayers, "ready node")} is all static in the seed, because the client did not return it."
             : "";
         return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
             + $"history{jobs}.{redacted} Secrets can remain, so read the seed before you share it."
             + $"{members}{metadata}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
             + await DescribeRegionAsync(seed);
     }
+
+    private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
+
+    private static string NounOf(string list) => list switch
+    {
+        "NodePools" => "node pool",
+        "Nodes" => "node",
+        "Namespaces" => "namespace",
+        "Allocs" => "allocation",
+        "Jobs" => "job",
+        _ => throw new UnreachableException(list),
+    };
 
     private async Task<string> DescribeForbiddenAsync()
     {

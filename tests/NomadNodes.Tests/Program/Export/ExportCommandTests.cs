@@ -92,7 +92,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         var (code, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
         Assert.Equal(0, code);
-        Assert.Contains("The clients of 1 ready nodes did not return their metadata", summary, StringComparison.Ordinal);
+        Assert.Contains("The metadata of 1 ready node is all static in the seed", summary, StringComparison.Ordinal);
         Assert.Equal("1", JsonElement.Parse(seed).GetProperty("Nodes")[0].GetProperty("Meta").GetProperty("a").GetString());
     }
 
@@ -117,7 +117,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         Assert.Contains("\"PLAIN\": \"redacted\"", output);
         Assert.Contains("\"owner\": \"team\"", output);
         Assert.Contains("\"image\": \"nginx\"", output);
-        Assert.Contains("values in jobs that may be secret were replaced with 'redacted' (--keep-values keeps them).", summary);
+        Assert.Contains("values in jobs with 'redacted', because such values may be secret (--keep-values keeps them).", summary);
     }
 
     [Fact]
@@ -157,7 +157,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
         Assert.DoesNotContain("\"over\"", output);
-        Assert.Contains("jobs that have ended or were started by other jobs", summary);
+        Assert.Contains("1 job (finished, or started by another job)", summary);
     }
 
     [Fact]

@@ -109,7 +109,7 @@ public sealed class ExportHabitsTests : ServerTest
 
         var (_, _, errors) = await ExportAsync([], "--from", Address, "--token", Limited, "--allocations");
 
-        Assert.Contains("1 NodePools, 1 Nodes, 1 Namespaces, 0 Allocs, 1 Jobs", errors, StringComparison.Ordinal);
+        Assert.Contains("1 node pool, 1 node, 1 namespace, 0 allocations, 1 job.", errors, StringComparison.Ordinal);
         Assert.DoesNotContain("cannot read", errors, StringComparison.Ordinal);
     }
 
