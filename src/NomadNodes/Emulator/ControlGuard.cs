@@ -49,8 +49,7 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
         var status = context.Response.StatusCode;
         if (status == StatusCodes.Status404NotFound)
         {
-            await SendAsync(
-                context, status, "The control API does not have this endpoint. /_emulator/docs/control-api.md lists all endpoints.");
+            await SendAsync(context, status, "The control API does not have this endpoint. /swagger lists all endpoints.");
         }
         else if (status == StatusCodes.Status405MethodNotAllowed)
         {

@@ -96,6 +96,6 @@ public sealed class NodeCallValidationTests(TestServer server) : IClassFixture<T
     [InlineData("/_emulator/reset/now")]
     public async Task UnknownPath_Is404_AndSaysSo(string path) =>
         Assert.Equal(
-            ["The control API does not have this endpoint. /_emulator/docs/control-api.md lists all endpoints."],
+            ["The control API does not have this endpoint. /swagger lists all endpoints."],
             await server.ErrorsAsync(HttpStatusCode.NotFound, "GET", path));
 }
