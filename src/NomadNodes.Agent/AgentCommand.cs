@@ -13,6 +13,7 @@ internal static partial class AgentCommand
 {
     public const string Name = "agent";
 
+    private const int FlagsPerLine = 8;
     private const int Success = 0;
 
     // Nomad: the exit code after an error, and also after a signal, unless the configuration contains leave_on_interrupt or
@@ -143,9 +144,11 @@ internal static partial class AgentCommand
                 -ready-file PATH   Write the server's address to this file when the server is ready
                 --Key value        Change a setting of NomadNodes, such as --Http:Port 0. Settings override flags and files
 
-              The command accepts all flags of `nomad agent`. Flags for other servers or real workloads have no effect:
+              These flags also work as in Nomad:
 
-                -{string.Join(" -", AgentFlags.Names)}
+                {string.Join("\n    ", AgentFlags.OthersWithEffect.Chunk(FlagsPerLine).Select(names => "-" + string.Join(" -", names)))}
+
+              The command accepts all other flags of `nomad agent`, but they have no effect.
             """);
         return error is null ? Success : Failure;
     }

@@ -7,12 +7,15 @@ internal static class AgentFlags
     public const string Dev = "dev";
     public const string Meta = "meta";
 
-    /// <summary>The flags that have an effect here, with the path of the same value in a configuration.</summary>
+    // The value is validated with the configuration, but a single server has no use for it.
+    private const string BootstrapExpect = "bootstrap-expect";
+
+    /// <summary>The flags that set a value of the configuration, with the path of that value.</summary>
     private static readonly Dictionary<string, AgentFlag> Supported = new(StringComparer.Ordinal)
     {
         ["acl-enabled"] = new(AgentFlagKind.Switch, ["acl", "enabled"]),
         ["bind"] = new(AgentFlagKind.Text, ["bind_addr"]),
-        ["bootstrap-expect"] = new(AgentFlagKind.Number, ["server", "bootstrap_expect"]),
+        [BootstrapExpect] = new(AgentFlagKind.Number, ["server", "bootstrap_expect"]),
         ["client"] = new(AgentFlagKind.Switch, ["client", "enabled"]),
         ["data-dir"] = new(AgentFlagKind.Text, ["data_dir"]),
         ["dc"] = new(AgentFlagKind.Text, ["datacenter"]),
@@ -54,8 +57,11 @@ internal static class AgentFlags
 
     private static readonly Dictionary<string, AgentFlag> Known = MakeKnown();
 
-    /// <summary>Gets the sorted names for the usage text.</summary>
     public static IEnumerable<string> Names => Known.Keys.Order(StringComparer.Ordinal);
+
+    /// <summary>Gets the sorted names of the flags that have an effect, without those that the usage text describes one by one.</summary>
+    public static IEnumerable<string> OthersWithEffect =>
+        Names.Where(name => name is not (Dev or BootstrapExpect) && (Supported.ContainsKey(name) || name is Meta || IsDev(name)));
 
     public static AgentFlag? FindOrNull(string name) => Known.GetValueOrDefault(name);
 

@@ -35,6 +35,22 @@ public sealed partial class HelpTests
         Assert.Contains(expected, output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task HelpOfAgent_ListsOnlyTheFlagsThatHaveAnEffect()
+    {
+        using var directory = new AgentDirectory();
+
+        var (_, output, _) = await AgentProcess.RunAsync(directory, ["help", "agent"]);
+
+        Assert.Equal(
+            "-dev -config -ready-file -acl-enabled -bind -client -data-dir -dc -dev-connect -dev-consul -dev-vault -log-json -log-level "
+                + "-meta -node -node-class -node-pool -region -server",
+            string.Join(' ', Flag().Matches(output)));
+    }
+
+    [GeneratedRegex(@"(?<= )-[a-z][a-z-]*")]
+    private static partial Regex Flag();
+
     [GeneratedRegex(@"(?m)^  --(\S+) (\S+)")]
     private static partial Regex Setting();
 }
