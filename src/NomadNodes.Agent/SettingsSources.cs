@@ -87,15 +87,25 @@ internal static class SettingsSources
 
             if (++i == args.Length || IsSetting(args[i]))
             {
-                // Windows PowerShell drops an empty argument.
-                var empty = NameOf(args[i - 1]).Equals("Data:Directory", StringComparison.OrdinalIgnoreCase)
-                    ? $", or {args[i - 1]}= to keep the data in memory"
-                    : "";
-                return $"{args[i - 1]}: the value is missing. Write {args[i - 1]} VALUE{empty}.";
+                return DescribeWithoutValue(args[i - 1]);
             }
         }
 
         return null;
+    }
+
+    private static string DescribeWithoutValue(string argument)
+    {
+        var (name, settings) = (NameOf(argument), SettingsBinder.Names());
+        // An element of a list has a longer name than its setting, such as Control:Hosts:0.
+        if (!settings.Any(setting => $"{name}:".StartsWith($"{setting}:", StringComparison.OrdinalIgnoreCase)))
+        {
+            return $"{argument}: is not a setting. {SettingNames.Advice(name, settings)}";
+        }
+
+        // Windows PowerShell drops an empty argument.
+        var empty = name.Equals("Data:Directory", StringComparison.OrdinalIgnoreCase) ? $", or {argument}= to keep the data in memory" : "";
+        return $"{argument}: the value is missing. Write {argument} VALUE{empty}.";
     }
 
     private static string Advice(string argument)

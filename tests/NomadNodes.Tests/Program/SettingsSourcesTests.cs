@@ -126,6 +126,10 @@ public sealed class SettingsSourcesTests : IDisposable
         "--Data:Directory")]
     [InlineData("--Seed: the value is missing. Write --Seed VALUE.", "--Http:Port=1", "--Seed")]
     [InlineData("--Acl:Enabled: the value is missing. Write --Acl:Enabled VALUE.", "--Acl:Enabled", "--Http:Port", "1")]
+    [InlineData("--Control:Hosts:0: the value is missing. Write --Control:Hosts:0 VALUE.", "--Control:Hosts:0")]
+    [InlineData("--Http:Prot: is not a setting. Did you mean Http:Port?", "--Http:Prot", "--Seed", "empty")]
+    [InlineData(
+        "--in-memory: is not a setting. Run 'nomadnodes --help' for the usual settings, and for a link to all of them.", "--in-memory")]
     public void WrongArgument_IsAnError_ThatSaysWhatToWrite(string error, params string[] args)
     {
         var (_, errors) = Read(args);
