@@ -127,7 +127,7 @@ public sealed class SeedFileTests : IDisposable
 
         var wrong = await Assert.ThrowsAsync<SettingsException>(() => TestServer.StartAsync(settings => settings with { Seed = file }));
 
-        Assert.Equal([$"Seed {file}: Sead: is not a known field."], wrong.Faults.Select(error => error.Split(" The members")[0]));
+        Assert.Equal([$"Seed {file}: Sead: is not a known field."], wrong.Faults.Select(error => error.Split(" The fields")[0]));
     }
 
     [Fact]
