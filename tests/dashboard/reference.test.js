@@ -145,6 +145,20 @@ test("the dashboard of a cluster links to Swagger for that cluster", async () =>
   assert.match(await back.getAttribute("href"), /\?cluster=other$/);
 });
 
+test("a link of Swagger opens the manual, also on the own port of a cluster", async () => {
+  const { Address } = await server.send("POST", "/_emulator/clusters/own-port", { Port: 0 });
+  for (const address of [server.address, Address]) {
+    await page.goto(`${address}/swagger/index.html`);
+    await section("Control: warnings").getByRole("button").click();
+    const operation = page.locator('.opblock[id$="-getEmulatorWarnings"]');
+    await operation.locator(".opblock-summary-method").click();
+    const [manual] = await Promise.all([page.waitForEvent("popup"), operation.getByRole("link", { name: "hint", exact: true }).click()]);
+    await manual.getByText("A hint reports a likely mistake").waitFor();
+    assert.match(manual.url(), /\/docs\/warnings\.md#hints$/);
+    await manual.close();
+  }
+});
+
 test("the manual has tables, pictures, and links to pages and headings", async () => {
   const content = page.getByRole("main");
   const pages = page.getByRole("navigation", { name: "Pages" });

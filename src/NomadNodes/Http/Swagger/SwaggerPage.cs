@@ -35,7 +35,9 @@ internal static class SwaggerPage
             // Highlighting a large response, such as the exported state, takes seconds.
             page.ConfigObject.AdditionalItems["syntaxHighlight"] = false;
             page.InjectStylesheet(Style);
-            page.UseRequestInterceptor($"function (request) {{ return import(`{Script}`).then(page => page.intercept(request)); }}");
+            // Without the origin, Chromium can load the script from another port whose Swagger page it has shown before.
+            page.UseRequestInterceptor(
+                $"function (request) {{ return import(`${{location.origin}}{Script}`).then(page => page.intercept(request)); }}");
         });
         branch.Run(next);
         return branch.Build();
