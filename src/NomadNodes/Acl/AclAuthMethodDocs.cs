@@ -76,7 +76,7 @@ internal static class AclAuthMethodDocs
 
     private static ParameterDoc Name => ParameterDoc.Path("id", "The name of the auth method.", "ci");
 
-    private static BodyDoc Body => new("The complete auth method.", new Example("""
+    private static BodyDoc Body => new("The complete auth method. Config is required, but its content is not validated.", new Example("""
         {"Name": "ci", "Type": "JWT", "TokenLocality": "local", "MaxTokenTTL": "1h", "Config": {"JWKSURL": "https://ci.example/keys", "BoundAudiences": ["nomad"], "ClaimMappings": {"team": "team"}}}
         """, typeof(ACLAuthMethodRequest)));
 

@@ -105,7 +105,8 @@ internal static class AclTokenDocs
 
     public static readonly EndpointDoc Self = new("Read the caller's token")
     {
-        Description = "Without a token, or if ACLs are disabled, the response is a placeholder token.",
+        Description = "Without a token, or if ACLs are disabled, the response is a placeholder token. Unlike on a real server, all "
+            + "malformed signed tokens get the same error message.",
         Responses =
         [
             ResponseDoc.Read("The token, with its secret.", Token),

@@ -4,7 +4,7 @@ namespace NomadNodes.Emulator;
 
 /// <summary>
 /// The parts of the API document that all control endpoints share. A description links to a section of the manual as a page of docs/
-/// does: <c>[selectors](control-api.md#selectors)</c>.
+/// does: <c>[selectors](checks.md#selectors)</c>.
 /// </summary>
 internal static class ControlDocs
 {

@@ -9,8 +9,9 @@ internal static class EventDocs
     {
         AcceptsAnyRegion = true,
         AcceptsAnyToken = true,
-        Description = "Each line is a JSON object: `{}` at once and every 30 s, and one line for each write with matching events. "
-            + "The stream continues until the client closes it.",
+        Description = "Each line is a JSON object: `{}` at once and every 30 s, and one line for each write with matching events. The "
+            + "stream continues until the client closes it. There are no events of variables, and "
+            + "[a few other details](compatibility.md#other-endpoints) differ from a real server.",
         Parameters =
         [
             ParameterDoc.Text(

@@ -16,9 +16,9 @@ internal static class JobRegistrationDocs
 
     public static readonly EndpointDoc Register = new("Register a job")
     {
-        Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. "
-            + "An unchanged job is evaluated again. "
-            + "Periodic and parameterized jobs are not evaluated.",
+        Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. An unchanged job is "
+            + "evaluated again. Periodic and parameterized jobs are not evaluated. The server ignores `PolicyOverride`, and "
+            + "[does not validate or run every block of a job](compatibility.md#jobs).",
         Parameters = [Namespace],
         Body = Body,
         Responses = Responses,
@@ -34,8 +34,8 @@ internal static class JobRegistrationDocs
 
     public static readonly EndpointDoc Deregister = new("Stop or purge a job")
     {
-        Description = "Stopping creates a new version. Purging removes the job with its summary, deployments and allocations. "
-            + "If the job does not exist, the request succeeds and nothing is written.",
+        Description = "Stopping creates a new version. Purging removes the job with its summary, deployments and allocations. If the job "
+            + "does not exist, the request succeeds and nothing is written. The server ignores the parameter `global`.",
         Parameters =
         [
             Id,

@@ -33,8 +33,8 @@ internal static class JobVersionDocs
 
     public static readonly EndpointDoc Submission = new("Read the source of a job's version")
     {
-        Description = "The source that the client sent with the job, such as its HCL. "
-            + "A version that was registered without one has that of the version before.",
+        Description = "The source that the client sent with the job, such as its HCL. A version that was registered without one has that "
+            + "of the version before. A registration discards a source above `job_max_source_size` (1 MB), and returns a warning.",
         Parameters =
             [Id with { Example = "web" }, ParameterDoc.Number("version", "The version. Required.", "0").Prefilled(), CommonDocs.Namespace],
         Responses =

@@ -26,7 +26,8 @@ internal static class NamespaceDocs
 
     public static readonly EndpointDoc Upsert = new("Create or replace a namespace")
     {
-        Description = "An existing namespace is replaced completely. Every successful request is a write.",
+        Description = "An existing namespace is replaced completely. Every successful request is a write. The server enforces the task "
+            + "drivers and node pools of a namespace, but only stores its network modes.",
         Body = Body,
         Responses = UpsertResponses,
     };

@@ -14,8 +14,8 @@ internal static class ServiceDocs
 
     public static readonly EndpointDoc List = new("List services")
     {
-        Description = "The names and tags of the services that simulated clients have registered with Nomad: "
-            + "those of running allocations with the provider nomad.",
+        Description = "The names and tags of the services that simulated clients have registered with Nomad: those of running allocations "
+            + "with the provider nomad. The list has no pages.",
         Parameters = [CommonDocs.Namespaces],
         Responses =
         [
@@ -66,7 +66,10 @@ internal static class ServiceDocs
         Parameters =
         [
             .. doc.Parameters,
-            ParameterDoc.Text("choose", "A number and a key. The same key selects the same instances, up to this number.", "2|cart"),
+            ParameterDoc.Text(
+                "choose",
+                "A number and a key. The same key selects the same instances, up to this number. A real server selects other ones.",
+                "2|cart"),
         ],
     };
 

@@ -9,7 +9,8 @@ internal static class VariableDocs
 {
     public static readonly EndpointDoc List = new("List variables")
     {
-        Description = "The variables that the caller may list, ordered by namespace and path, without their items.",
+        Description = "The variables that the caller may list, ordered by namespace and path, without their items. A filter sees the "
+            + "metadata of a variable, without its lock.",
         Parameters = [ParameterDoc.Text("prefix", "The beginning of the path.", "app/"), CommonDocs.Namespaces, .. CommonDocs.Page],
         Responses = [ResponseDoc.Read("The variables.", new Example($"[{{{Metadata}}}]")), .. CommonDocs.PageErrors],
     };
@@ -27,7 +28,7 @@ internal static class VariableDocs
 
     public static readonly EndpointDoc Put = new("Create or replace a variable")
     {
-        Description = "All items are replaced.",
+        Description = "All items are replaced. The server does not implement locks.",
         Parameters = [Path, CheckIndex, Namespace],
         Body = new(
             "The path of the URL replaces the Path, and a namespace in the query replaces the Namespace.",

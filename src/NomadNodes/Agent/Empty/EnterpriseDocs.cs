@@ -8,7 +8,7 @@ internal static class EnterpriseDocs
     public static readonly EndpointDoc License = new("Read the licence")
     {
         AcceptsAnyToken = true,
-        Description = "The community edition has no licence.",
+        Description = "In both editions, the server responds as the community edition does, which has no licence.",
         Responses = [new ResponseDoc(204, "There is no licence.", "", "")],
     };
 

@@ -8,10 +8,10 @@ internal static class MetricsDocs
     public static readonly EndpointDoc Read = new("Read the server's metrics")
     {
         AcceptsAnyToken = true,
-        Description = "The values are those of this process: requests, query runs, blocked queries, commits, nodes by status, "
-            + "and jobs with their groups. With Telemetry:PublishNodeMetrics and Telemetry:PublishAllocationMetrics, "
-            + "the metrics of all nodes and tasks are included. Counters are totals since the start. "
-            + "At the address of a node, the metrics are those of its client.",
+        Description = "The values are those of this process: requests, query runs, blocked queries, commits, nodes by status, and jobs "
+            + "with their groups. With Telemetry:PublishNodeMetrics and Telemetry:PublishAllocationMetrics, the metrics of all nodes and "
+            + "tasks are included. Counters are totals since the start, and only commits have samples. At the address of a node, the "
+            + "metrics are those of its client.",
         Parameters =
         [
             ParameterDoc.Text(

@@ -9,7 +9,8 @@ internal static class MonitorDocs
     public static readonly EndpointDoc Monitor = new("Stream the server's log")
     {
         Description = "The stream contains new lines until the connection ends. Its level does not depend on the level of the server's "
-            + "log. There are no separators between frames. The request requires agent:read.",
+            + "log. There are no separators between frames. All agents have the same log. The parameter `log_include_location` is "
+            + "validated, but has no effect. The request requires agent:read.",
         Parameters =
         [
             ParameterDoc.Text(

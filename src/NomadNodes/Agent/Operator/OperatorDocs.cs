@@ -23,8 +23,8 @@ internal static class OperatorDocs
 
     public static readonly EndpointDoc SetScheduler = new("Replace the scheduler's configuration")
     {
-        Description = "Missing fields become empty, and the default algorithm is binpack. "
-            + "The algorithm and the memory oversubscription have an effect on placements. The other fields are only stored.",
+        Description = "Missing fields become empty, and the default algorithm is binpack. The scheduler follows the algorithm, memory "
+            + "oversubscription, preemption, `RejectJobRegistration` and `PauseEvalBroker`.",
         Parameters = [Cas],
         Body = new(
             "The configuration. The server sets the indexes.",

@@ -30,7 +30,7 @@ internal static class ClockDocs
     {
         Details = """
             * `Waits` is `real` or `virtual`. With `virtual`, the `wait` of blocking queries, the delays of fault rules, and the empty lines
-              of new event streams [follow the cluster's clock](control-api.md#what-follows-the-clock).
+              of new event streams [follow the cluster's clock](time.md#what-follows-the-clock).
             * With `virtual`, add `RealTimeAfter`, such as `10s`, if a test can wait for a blocked service without advancing the clock. A
               blocking query then also returns when the clock has not advanced for its `wait` in real time, and for at least
               `RealTimeAfter`.

@@ -8,7 +8,7 @@ internal static class ClutterDocs
     public static readonly EndpointDoc Add = ControlDocs.Call(
         "Add clutter to a node pool",
         "[Clutter](clutter.md) is what real pools contain besides your nodes and jobs, such as dead nodes and system jobs. "
-            + $"The [kinds of clutter](control-api.md#kinds-of-clutter) are {string.Join(", ", ClutterKind.All)}.",
+            + $"The [kinds of clutter](clutter.md#kinds-of-clutter) are {string.Join(", ", ClutterKind.All)}.",
         new BodyDoc(
             "The fields are Pool, Kinds and Like. Without Kinds, the call adds all kinds except other-namespace and purged-node.",
             new Example("""{"Pool": "default", "Kinds": ["system-job", "same-name"]}""", typeof(ClutterRequest))),

@@ -8,13 +8,13 @@ internal static class HistoryCheckDocs
     private const string GroupRules = """
         * The check of a group starts when all its allocations are running for the first time.
         * An allocation that Nomad has marked to stop does not count as running.
-        * If your service terminates or reboots a [busy machine](control-api.md#terminating-a-node-that-runs-jobs), its allocations of
+        * If your service terminates or reboots a [busy machine](checks.md#terminating-a-node-that-runs-jobs), its allocations of
           service and batch jobs stop counting at once. They count again when the client reports them after its next start. If a machine
           turns off for another reason, they count until Nomad notices.
         * A group whose count has always been 0 is skipped, as long as the check covers another group.
         """;
 
-    private const string SeeManual = "See the [rules of the history checks](control-api.md#rules-of-the-history-checks).";
+    private const string SeeManual = "See the [rules of the history checks](checks.md#rules-of-the-history-checks).";
 
     private static readonly ParameterDoc Node =
         ParameterDoc.Text("node", "The full ID of one node. The default is all nodes.", ControlDocs.NodeId.Example);

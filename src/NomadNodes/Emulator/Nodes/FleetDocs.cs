@@ -26,8 +26,8 @@ internal static class FleetDocs
               from the number. The server recognizes the nodes of the fleet by their ID and name, even after a restart.
             * `Pools` has the weights for a random choice of the pool of each node. With a `Simulation:Seed`, the choice is the same every
               time.
-            * With `JoinAfter` and `ReadyAfter`, such as `90s`, the new machines [take time to boot](clients.md#machines-that-boot). The
-              template can also have these fields.
+            * With `JoinAfter` and `ReadyAfter`, such as `90s`, the new machines
+              [take time to boot](add-and-fail-nodes.md#add-a-node-that-takes-time-to-boot). The template can also have these fields.
             * Machines that are booting count toward the size of the fleet. If a lower `Count` removes such a machine, it never joins.
             """,
     };

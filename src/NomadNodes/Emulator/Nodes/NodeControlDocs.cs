@@ -64,8 +64,8 @@ internal static class NodeControlDocs
 
     public static readonly EndpointDoc Heartbeat = ControlDocs.Node(
         "Send a heartbeat",
-        "The node becomes ready, as after the [heartbeat](clients.md#heartbeats) of a real agent. The call returns 409 if the heartbeats "
-            + "of the node are stopped.",
+        "The node becomes ready, as after the [heartbeat](add-and-fail-nodes.md#heartbeats) of a real agent. The call returns 409 if the "
+            + "heartbeats of the node are stopped.",
         new BodyDoc("An empty object or no body.", "{}", Required: false),
         ControlDocs.Index("Done."));
 
@@ -84,7 +84,7 @@ internal static class NodeControlDocs
 
     public static readonly EndpointDoc Silence = ControlDocs.Node(
         "Stop or resume a node's heartbeats",
-        "A node without [heartbeats](clients.md#heartbeats) goes down after its TTL plus the grace time.",
+        "A node without [heartbeats](add-and-fail-nodes.md#heartbeats) goes down after its TTL plus the grace time.",
         new BodyDoc(
             "Silent is true to stop the heartbeats, and false to resume them.",
             new Example("""{"Silent": true}""", typeof(SilenceRequest))),
@@ -120,8 +120,8 @@ internal static class NodeControlDocs
 
     public static readonly EndpointDoc Terminate = ControlDocs.Node(
         "Terminate a node's machine",
-        "The call [turns the machine off](clients.md#turn-a-machine-off). Its agent stops sending heartbeats and becomes unreachable, and "
-            + "the node goes down after its TTL plus the grace time. A machine that has not joined yet never joins.",
+        "The call [turns the machine off](add-and-fail-nodes.md#a-machine-that-is-off). Its agent stops sending heartbeats and becomes "
+            + "unreachable, and the node goes down after its TTL plus the grace time. A machine that has not joined yet never joins.",
         new BodyDoc(ByService, new Example("""{"ByService": false}""", typeof(TerminateRequest)), Required: false),
         ControlDocs.Index("Done.")) with
     {
@@ -130,14 +130,14 @@ internal static class NodeControlDocs
             * The machine stays off after a restart of the server, and after a restore with `AsNomad`. To start it, reboot it, register its
               node again, or send `{"Silent": false}` to `silence`.
             * `ByService` determines whether turning off a busy machine
-              [causes the warning `removed-while-running`](control-api.md#terminating-a-node-that-runs-jobs).
+              [causes the warning `removed-while-running`](checks.md#terminating-a-node-that-runs-jobs).
             """,
     };
 
     public static readonly EndpointDoc Reboot = ControlDocs.Node(
         "Reboot a node's machine",
-        "The call [turns the machine off and on again](clients.md#reboot-a-machine). The machine is off for `JoinAfter`. Its node is then "
-            + "`initializing` for `ReadyAfter`, and `ready` afterwards. `Meta` replaces the static metadata of the node, and "
+        "The call [turns the machine off and on again](add-and-fail-nodes.md#what-a-reboot-does). The machine is off for `JoinAfter`. Its "
+            + "node is then `initializing` for `ReadyAfter`, and `ready` afterwards. `Meta` replaces the static metadata of the node, and "
             + "`ExtraAttributes` are added to its attributes.",
         new BodyDoc(
             "All fields are optional. " + ByService,
@@ -153,7 +153,7 @@ internal static class NodeControlDocs
             * The call also starts a machine that is off. If the machine is booting, its boot starts again.
             * If the node is purged or garbage-collected during the reboot, it joins as a new node.
             * `ByService` determines whether turning off a busy machine
-              [causes the warning `removed-while-running`](control-api.md#terminating-a-node-that-runs-jobs).
+              [causes the warning `removed-while-running`](checks.md#terminating-a-node-that-runs-jobs).
             """,
     };
 
@@ -170,9 +170,9 @@ internal static class NodeControlDocs
     public static readonly EndpointDoc Register = new("Register nodes, as their agents would")
     {
         Description = "The body is one node, a list of nodes, or an object with the fields `Nodes` and `Fill`. If one node is not valid, "
-            + "none is registered. The server generates a missing `ID`, `Name`, `Datacenter` or `SecretID`. [`Fill`](control-api.md#nodes) "
-            + "adds the drivers, resources and attributes of a typical machine. The `Attributes` of a node replace the generated ones, and "
-            + "its `ExtraAttributes` are added to them.",
+            + "none is registered. The server generates a missing `ID`, `Name`, `Datacenter` or `SecretID`. "
+            + "[`Fill`](add-and-fail-nodes.md#fields-of-new-nodes) adds the drivers, resources and attributes of a typical machine. The "
+            + "`Attributes` of a node replace the generated ones, and its `ExtraAttributes` are added to them.",
         Body = new BodyDoc(
             "The nodes.",
             new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),
@@ -193,14 +193,14 @@ internal static class NodeControlDocs
               has `NodeResources`. Networks with the same `CIDR` and `Interface` share one address.
             * The values that `Fill` adds depend only on the ID of the node. Numbered IDs get different loopback addresses. Among thousands
               of random IDs, two can get the same address.
-            * If you [register a known node again](clients.md#restart-an-agent), it keeps its status, eligibility, drain, events,
+            * If you [register a known node again](add-and-fail-nodes.md#restart-an-agent), it keeps its status, eligibility, drain, events,
               `CreateIndex`, and the metadata that was set at run time, as in Nomad. Its `SecretID` cannot change. If its machine is off,
               the machine starts, and the node becomes ready.
             * The call rejects an ID that is a duplicate or not a UUID, an unknown `Status` or `SchedulingEligibility`, a pool name that is
               `all` or not valid, and null in a list or map of objects.
 
-            With `JoinAfter` and `ReadyAfter`, a machine [takes time to boot](clients.md#machines-that-boot). Each duration can be up to
-            8760h, and each node can have its own values.
+            With `JoinAfter` and `ReadyAfter`, a machine [takes time to boot](add-and-fail-nodes.md#add-a-node-that-takes-time-to-boot).
+            Each duration can be up to 8760h, and each node can have its own values.
 
             * With these fields, the call returns 409 for a known node whose machine is running, and 400 for a `Status` other than `ready`.
             * If you register a node again before it has joined, the new request replaces the node and its durations. If the new request has

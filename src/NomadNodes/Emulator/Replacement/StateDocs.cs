@@ -31,8 +31,8 @@ internal static class StateDocs
 
     public static readonly EndpointDoc Import = new("Replace the whole state")
     {
-        Description = "The body is an exported state, or a [seed](control-api.md#seed-files) with node pools, nodes, namespaces, jobs and "
-            + "allocations. See [what survives an import](control-api.md#what-survives-which-call).",
+        Description = "The body is an exported state, or a [seed](seed-a-cluster.md#seed-files) with node pools, nodes, namespaces, jobs "
+            + "and allocations. See [what survives an import](control-api.md#what-survives-which-call).",
         Body = new BodyDoc(
             "The state.",
             new Example(

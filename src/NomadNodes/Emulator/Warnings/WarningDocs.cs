@@ -52,7 +52,7 @@ internal static class WarningDocs
             **Rules of `removed-while-running` for machines**
 
             * The server checks a machine at the moment of its `terminate` or `reboot`, and warns only if the machine is
-              [busy](control-api.md#terminating-a-node-that-runs-jobs). A machine is busy if it runs service or batch jobs, is neither off
+              [busy](checks.md#terminating-a-node-that-runs-jobs). A machine is busy if it runs service or batch jobs, is neither off
               nor disconnected, and sends heartbeats. If its heartbeats stopped during the current drain, it still counts as busy.
             * If `ByService` is true, the server always warns about a busy machine. If it is false, the server never warns.
             * Without `ByService`, the server warns if a drain that your service started is in progress, or if the last drain request of

@@ -9,7 +9,8 @@ internal static class ScalingDocs
 
     public static readonly EndpointDoc List = new("List scaling policies")
     {
-        Description = "The policies of the task groups that have a scaling block.",
+        Description = "The policies of the task groups that have a scaling block. The list lacks the policies of tasks, which are only "
+            + "stored in their job.",
         Parameters =
         [
             ParameterDoc.Text("job", "The policies of this job only.", "web"),

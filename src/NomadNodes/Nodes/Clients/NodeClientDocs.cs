@@ -11,7 +11,8 @@ internal static class NodeClientDocs
 
     public static readonly EndpointDoc Stats = Of(
         "Read the resource usage of a node's machine",
-        "Simulated: the sum of what the node's allocations request, and a value that changes with the clock. Every method is accepted.",
+        "Simulated: the sum of what the node's allocations request, and a value that changes with the clock. `DeviceStats` is empty, even "
+            + "for a node with devices. Every method is accepted.",
         """{"Memory": {"Total": 8589934592, "Available": 7730941132, "Used": 858993460, "Free": 3865470566}, "CPU": [], "DiskStats": [], "AllocDirStats": {}, "DeviceStats": [], "Uptime": 600, "Timestamp": 1795311890585302414, "CPUTicksConsumed": 240.5}""",
         404);
 
@@ -40,7 +41,8 @@ internal static class NodeClientDocs
     };
 
     public static readonly EndpointDoc Identity = Of(
-        "Read the claims of a node's identity", "An agent renews it after two thirds of the TTL of its node pool.",
+        "Read the claims of a node's identity",
+        "The claims are generated. An agent renews its identity after two thirds of the TTL of its node pool.",
         """{"Claims": {"aud": "nomadproject.io", "exp": 1795398475.0, "iat": 1795312075.0, "jti": "f7476465-4d6e-c0de-26d0-e383c49be941", "nbf": 1795312075.0, "nomad_node_datacenter": "dc1", "nomad_node_id": "f7476465-4d6e-c0de-26d0-e383c49be941", "nomad_node_pool": "default", "sub": "node:global:default:f7476465-4d6e-c0de-26d0-e383c49be941:default"}}""",
         500);
 
@@ -73,7 +75,7 @@ internal static class NodeClientDocs
 
     public static readonly EndpointDoc Checks = new("Read the results of an allocation's checks")
     {
-        Description = "Simulated clients do not run checks.",
+        Description = "Simulated clients do not run checks. An allocation that has checks with the provider `nomad` gets status 501.",
         Parameters = [Allocation],
         Responses =
         [

@@ -21,9 +21,9 @@ internal static class ConditionDocs
         "Gradual: says how the quorum is lost. Set NoQuorum, too.") with
     {
         Details = """
-            * [`Follower`](control-api.md#follower) makes this server one of three, and not the leader.
-            * [`Lagging`](control-api.md#lagging) keeps stale reads and event streams at the current state.
-            * [`NoQuorum`](control-api.md#no-quorum) simulates that the other two servers have failed. Requests that need the leader fail
+            * [`Follower`](inject-faults.md#follower) makes this server one of three, and not the leader.
+            * [`Lagging`](inject-faults.md#lagging) keeps stale reads and event streams at the current state.
+            * [`NoQuorum`](inject-faults.md#no-quorum) simulates that the other two servers have failed. Requests that need the leader fail
               after 5s on the cluster's clock. Without `Follower`, this server was the leader, and such requests fail in the same way even
               if they have no valid token.
             * `Gradual` makes the server notice the loss of the quorum as late as a real server does.
@@ -38,7 +38,7 @@ internal static class ConditionDocs
 
     public static readonly EndpointDoc Elect = new("Start a leader election")
     {
-        Description = "The leader fails, and the cluster [elects another one](control-api.md#an-election). Requests that need the leader "
+        Description = "The leader fails, and the cluster [elects another one](inject-faults.md#an-election). Requests that need the leader "
             + "fail for 2s on the cluster's clock, and then wait until 3.5s have passed. Afterwards, this server is a follower. The call "
             + "returns when the election starts.",
         Responses =

@@ -10,7 +10,7 @@ internal static class FaultDocs
         apply to `/_emulator`, `/openapi` and `/swagger`.
 
         The fields `Method`, `Path`, `Route`, `Token`, `Query`, `RequestHeaders`, `BodyPointer`, `EqualTo`, `Skip`, `Count`, `Probability`
-        and `For` [select requests](control-api.md#which-requests-a-rule-selects). These details also apply:
+        and `For` [select requests](inject-faults.md#which-requests-a-rule-selects). These details also apply:
 
         * `Method` and the names in `RequestHeaders` are case-insensitive.
         * `Path` matches the path as it was sent, or with its escapes decoded.
@@ -21,9 +21,9 @@ internal static class FaultDocs
 
         The fields `Delay`, `Jitter`, `ResponseDelay`, `Status`, `Text`, `Drop`, `NoLeader`, `AfterWrite`, `BytesPerSecond`, `Truncate`,
         `Index`, `IndexOffset`, `KnownLeader`, `LastContact`, `Headers`, `Election` and `Condition` determine
-        [what the rule does](control-api.md#what-a-rule-does). These details also apply:
+        [what the rule does](inject-faults.md#what-a-rule-does). These details also apply:
 
-        * A `Delay` or `ResponseDelay` is real time, unless it [follows the cluster's clock](control-api.md#what-follows-the-clock). It
+        * A `Delay` or `ResponseDelay` is real time, unless it [follows the cluster's clock](time.md#what-follows-the-clock). It
           finishes early if the rule is removed, the client disconnects or the server stops. An event stream is delayed before it starts.
         * The default `Text` is the usual phrase of the `Status`. The status 429 also closes the connection, as in Nomad.
         * With `Status` or `Drop`, the server still reads the body of the request.

@@ -16,7 +16,7 @@ internal static class RequestDocs
         and headers. The summary does not have their bodies, or values that differ between them. If there are more than 2,000 different
         paths, it has only their common prefix.
 
-        The parameters are [selectors](control-api.md#selectors).
+        The parameters are [selectors](checks.md#selectors).
         """;
 
     private static readonly ParameterDoc[] Filters =
@@ -58,7 +58,7 @@ internal static class RequestDocs
     public static readonly EndpointDoc List = new("List the recorded requests")
     {
         Description = "The *journal* records each request to Nomad's API when it arrives. The response lists the requests that match all "
-            + "[selectors](control-api.md#selectors), oldest first.",
+            + "[selectors](checks.md#selectors), oldest first.",
         Parameters = Filters,
         Responses = [ControlDocs.Response("The requests that match all selectors.", Found), Wrong, Off, ControlDocs.Rejected],
         Details = """
@@ -89,7 +89,7 @@ internal static class RequestDocs
             * `Index` is the `X-Nomad-Index` that the server sent.
 
             The journal
-            [redacts the values of headers, parameters and fields that have the name of a secret](control-api.md#secrets-in-the-journal). It
+            [redacts the values of headers, parameters and fields that have the name of a secret](checks.md#secrets-in-the-journal). It
             also shows `redacted` for these values:
 
             * The secret of a token or a node in a URL, even if the URL has only a part of it with eight or more digits.
@@ -100,7 +100,7 @@ internal static class RequestDocs
 
     public static readonly EndpointDoc Wait = new("Wait for requests")
     {
-        Description = "Returns when `count` requests match all [selectors](control-api.md#selectors). Requests that arrived before this "
+        Description = "Returns when `count` requests match all [selectors](checks.md#selectors). Requests that arrived before this "
             + "call also count. The timeout is real time, even with a manual clock.",
         Parameters =
         [
@@ -163,7 +163,7 @@ internal static class RequestDocs
     public static readonly EndpointDoc Interrupt = new("Close blocking queries and event streams")
     {
         Description = "Closes the connections of the blocking queries and event streams that are waiting and match all "
-            + "[selectors](control-api.md#selectors). They get no response, as if a proxy or a restart had closed them.",
+            + "[selectors](checks.md#selectors). They get no response, as if a proxy or a restart had closed them.",
         Parameters = Filters,
         Responses = [ControlDocs.Response("The number of closed connections.", """{"Interrupted": 2}"""), Wrong, Off, ControlDocs.Rejected],
         Details = """
