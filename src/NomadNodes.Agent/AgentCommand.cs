@@ -144,7 +144,7 @@ internal static partial class AgentCommand
                 -ready-file PATH   Write the server's address to this file when the server is ready
                 --Key value        Change a setting of NomadNodes, such as --Http:Port 0. Settings override flags and files
 
-              These flags also work as in Nomad:
+              These flags also have an effect:
 
                 {string.Join("\n    ", AgentFlags.OthersWithEffect.Chunk(FlagsPerLine).Select(names => "-" + string.Join(" -", names)))}
 

@@ -273,23 +273,22 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
 
     private async Task<string> SummarizeAsync(JsonObject seed, SortedSet<string> unsupported)
     {
-        var read = string.Join(", ", seed.Select(member => Count(member.Value!.AsArray().Count, NounOf(member.Key))));
-        var jobs = _leftOut > 0 ? $", {Count(_leftOut, "job")} (finished, or started by another job)" : "";
+        var read = string.Join(", ", seed.Select(member => CountText.Of(member.Value!.AsArray().Count, NounOf(member.Key))));
+        var jobs = _leftOut > 0 ? $", {CountText.Of(_leftOut, "job")} (finished, or started by another job)" : "";
         var redacted = _secrets.Redacted > 0
-            ? $" The export replaced {Count(_secrets.Redacted, "value")} in jobs with '{SecretNames.Redacted}', because such values may be "
-                + "secret (--keep-values keeps them)."
+            ? $" The export replaced {CountText.Of(_secrets.Redacted, "value")} in jobs with '{SecretNames.Redacted}', because such "
+                + "values may be secret (--keep-values keeps them)."
             : "";
         var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
         var metadata = _withoutLayers > 0
-            ? $" The metadata of {Count(_withoutLayers, "ready node")} is all static in the seed, because the client did not return it."
+            ? $" The metadata of {CountText.Of(_withoutLayers, "ready node")} is all static in the seed, "
+                + "because the client did not return it."
             : "";
         return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
             + $"history{jobs}.{redacted} Secrets can remain, so read the seed before you share it."
             + $"{members}{metadata}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
             + await DescribeRegionAsync(seed);
     }
-
-    private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
 
     private static string NounOf(string list) => list switch
     {

@@ -7,7 +7,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>docs/compatibility.md lists Nomad's endpoints of the server, and docs/control-api.md those under /_emulator.</summary>
+/// <summary>docs/compatibility.md lists Nomad's endpoints of the server, and docs/control-api.md the paths under /_emulator.</summary>
 public sealed class CompatibilityTests
 {
     private static readonly string[] CommonParameters = ["index", "wait", "stale", "region", "namespace", "pretty"];
@@ -39,6 +39,17 @@ public sealed class CompatibilityTests
 
     [Fact]
     public void Row_HasAKnownStatus() => Assert.All(CompatibilityRow.All, row => Assert.Matches("^(yes|partly|no)$", row.Status));
+
+    // The page sends its reader to this description for the difference.
+    [Fact]
+    public void EndpointWithADifference_HasADescription()
+    {
+        var marked = CompatibilityRow.All.Where(row => row.Status != "yes").SelectMany(row => row.Endpoints).ToList();
+        var described = NomadEndpoints.Where(endpoint => EndpointDocSource.DocOf(endpoint) is { Description: not "" }).SelectMany(Describe);
+
+        Assert.NotEmpty(marked);
+        Assert.Empty(marked.Except(described));
+    }
 
     [Fact]
     public async Task Endpoint_Returns501_IfItsStatusIsNo()

@@ -1,4 +1,5 @@
 using System.Globalization;
+using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
@@ -87,8 +88,6 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
 
     private static string Paragraphs(IEnumerable<string> paragraphs) => string.Join("\n\n", paragraphs).ReplaceLineEndings();
 
-    private static string Count(int count, string noun) => $"{count} {noun}{(count == 1 ? "" : "s")}";
-
     private static string FirstLine(string text) => text.TrimStart().Split('\n')[0].TrimEnd();
 
     private static string LaterTimers(List<JudgedRun> runs)
@@ -97,7 +96,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
             ? $"The last RunUntilAsync went on for only {RunVerdict.TimeToReact.Minutes} minutes, because the test's result depends on "
                 + "when it ends."
             : "If the service can react that late, let it run for longer with Clock.RunForAsync.";
-        return $"Timers of the service were still set at the end of {Count(runs.Count, "run")}, and were not tested. {advice}";
+        return $"Timers of the service were still set at the end of {CountText.Of(runs.Count, "run")}, and were not tested. {advice}";
     }
 
     private static IEnumerable<string> List(IReadOnlyList<string> runs) =>
@@ -120,10 +119,10 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         var counts = $"{Failed.Count} failed, {Passed.Count} passed, {NotReached.Count} not reached{untested}";
         if (Results.Count < Runs.Count)
         {
-            return $"The sweep was stopped after {Results.Count} of {Count(Runs.Count, "run")}: {counts}.";
+            return $"The sweep was stopped after {Results.Count} of {CountText.Of(Runs.Count, "run")}: {counts}.";
         }
 
-        var extent = $"{Count(Runs.Count, "run")} at {Count(points.Count(point => point.Runs.Count > 0), "point")}";
+        var extent = $"{CountText.Of(Runs.Count, "run")} at {CountText.Of(points.Count(point => point.Runs.Count > 0), "point")}";
         return $"The sweep has {(HasPassed ? "passed" : "failed")}. {extent}: {counts}.";
     }
 
@@ -197,7 +196,7 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         var (name, outcome, verdict) = runs[0];
         return Lines(
         [
-            $"At {point}, {Count(runs.Count, "run")} failed:",
+            $"At {point}, {CountText.Of(runs.Count, "run")} failed:",
             .. runs.Select(run => Indent(run.Outcome.HasPassedAgain ? $"{run.Name} (passed when it was repeated)" : run.Name)),
             .. outcome.Seen.Injections.Select(Describe).DefaultIfEmpty("The run failed before it got its failure."),
             Indent(outcome.Explain(verdict.Reason)),
