@@ -1,4 +1,3 @@
-using System.Globalization;
 using NomadNodes.Filtering;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
@@ -150,15 +149,13 @@ internal static class PlacementValidation
             return;
         }
 
-        if (!ulong.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out var count))
+        if (GoInt.TryParseUint(value, out var count, out var reason))
         {
-            var reason = value.AsSpan().ContainsAnyExceptInRange('0', '9') ? "invalid syntax" : "value out of range";
-            errors.Add(
-                $"Failed to convert RTarget {GoText.Quote(value)} to uint64: strconv.ParseUint: parsing {GoText.Quote(value)}: {reason}");
+            errors.AddIf(count == 0, "Distinct Property must have an allowed count of 1 or greater: 0 < 1");
         }
         else
         {
-            errors.AddIf(count == 0, "Distinct Property must have an allowed count of 1 or greater: 0 < 1");
+            errors.Add($"Failed to convert RTarget {GoText.Quote(value)} to uint64: {reason}");
         }
     }
 
