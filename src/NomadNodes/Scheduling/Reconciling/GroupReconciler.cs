@@ -270,31 +270,13 @@ internal sealed class GroupReconciler(
             return int.MaxValue;
         }
 
-        if (deployments.IsHalted)
+        var deployed = allocs.Kept.FindAll(alloc => alloc.DeploymentID == deployments.CurrentId);
+        if (deployments.IsHalted || deployed.Exists(alloc => alloc.DeploymentStatus?.Healthy == false))
         {
             return 0;
         }
 
-        var limit = Bounded(group.Update!.MaxParallel);
-        foreach (var alloc in allocs.Kept)
-        {
-            if (deployments.CurrentId is null || alloc.DeploymentID != deployments.CurrentId)
-            {
-                continue;
-            }
-
-            if (alloc.DeploymentStatus?.Healthy == false)
-            {
-                return 0;
-            }
-
-            if (alloc.DeploymentStatus?.Healthy is null)
-            {
-                limit--;
-            }
-        }
-
-        return Math.Max(0, limit);
+        return Math.Max(0, Bounded(group.Update!.MaxParallel) - deployed.Count(alloc => alloc.DeploymentStatus?.Healthy is null));
     }
 
     private void Replace(int filled, NameIndex names)
