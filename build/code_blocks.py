@@ -1,4 +1,4 @@
-"""Reads the code blocks of a page of the manual, for the scripts that run its examples."""
+"""Reads the code blocks of a page of the manual, for the scripts and tests that run its examples."""
 
 import re
 from pathlib import Path
