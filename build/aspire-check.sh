@@ -4,8 +4,14 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 export ASPIRE_VERSION_CHECK_DISABLED=true
 scratch=$(mktemp -d)
-# Aspire's own processes end a moment after the tests.
-trap 'until rm -rf "$scratch" 2>/dev/null; do sleep 0.1; done' EXIT
+
+# Aspire's own processes write to the folder for a moment after the tests. The last attempt shows its errors.
+remove_scratch() {
+    local deadline=$((SECONDS + 60))
+    until rm -rf "$scratch" 2>/dev/null || [ "$SECONDS" -ge "$deadline" ]; do sleep 0.1; done
+    rm -rf "$scratch"
+}
+trap remove_scratch EXIT
 
 dotnet build samples/Aspire.slnx -c Release -warnaserror -v quiet
 dotnet pack src/NomadNodes.Aspire.Hosting --no-build -c Release -o "$scratch/packages" -v quiet
