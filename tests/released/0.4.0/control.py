@@ -8,13 +8,9 @@ import sys
 import time
 
 from common.calls import TIME, main, opened, same
-from common.steps import BESIDE, TWO_NODES, advance, clusters, start, watch
+from common.steps import BESIDE, TWO_NODES, advance, clusters, start, step, watch
 
 LOOK = {"By": "0s", "Timeout": "50s"}
-
-
-def step(ask, body, want):
-    return ask("POST", "/_emulator/clock/step", body, want)
 
 
 def open_responses(ask):

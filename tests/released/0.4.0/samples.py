@@ -4,18 +4,14 @@
 Needs pytest, go and node. The samples of Bubble need Go 1.25 or later, on the PATH or where run.sh installs it.
 """
 
-import shutil
 import sys
 
-from common.release import FOLDER
-from common.samples import main, passes
+from common.samples import main, new_go_test, passes_under_exec
 
 
 def bubbles_and_javascript(program, folder):
-    go = shutil.which(str(FOLDER.parents[2] / "artifacts/go/bin/go")) or "go"
-    go_test = ["env", "-u", "GOROOT", "CGO_ENABLED=0", "GOTOOLCHAIN=local", go, "test", "-count=1", "-vet=off"]
-    runs = {"samples/go/watcher": go_test, "tests/go": go_test, "javascript": ["node", "--test"]}
-    return [passes([str(program), "exec", "--", *command], folder / name, first_on_path=folder) for name, command in runs.items()]
+    runs = {"samples/go/watcher": new_go_test(), "tests/go": new_go_test(), "javascript": ["node", "--test"]}
+    return passes_under_exec(program, folder, runs)
 
 
 if __name__ == "__main__":

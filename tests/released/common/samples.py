@@ -22,6 +22,17 @@ def passes(command: list[str], folder: pathlib.Path, first_on_path: pathlib.Path
     return ended.returncode == 0
 
 
+def passes_under_exec(program: pathlib.Path, folder: pathlib.Path, runs: dict[str, list[str]]) -> list[bool]:
+    """runs has the command for each subfolder of the samples."""
+    return [passes([str(program), "exec", "--", *command], folder / name, first_on_path=folder) for name, command in runs.items()]
+
+
+def new_go_test() -> list[str]:
+    """The command for the samples of Bubble, which need Go 1.25 or later. It prefers the Go that run.sh has installed."""
+    go = shutil.which(str(FOLDER.parents[2] / "artifacts/go/bin/go")) or "go"
+    return ["env", "-u", "GOROOT", "CGO_ENABLED=0", "GOTOOLCHAIN=local", go, "test", "-count=1", "-vet=off"]
+
+
 def main(further: Callable[[pathlib.Path, pathlib.Path], list[bool]] = lambda _program, _folder: []) -> int:
     """further runs the other samples of a release. It gets the program and the folder of the samples."""
     if len(sys.argv) != 2 or not all(map(shutil.which, [sys.argv[1], "pytest", "go"])):

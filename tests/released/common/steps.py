@@ -57,6 +57,10 @@ def advance(ask, by):
     ask("POST", "/_emulator/clock/advance", {"By": by}, INDEX)
 
 
+def step(ask, body, want):
+    return ask("POST", "/_emulator/clock/step", body, want)
+
+
 def watch(ask):
     """A blocking query that waits by the time this returns, and that no write of these checks wakes."""
     index = ask.send("GET", "/v1/namespaces", headers=UNSEEN)[1]["X-Nomad-Index"]
