@@ -55,23 +55,40 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
 
         var order = OrderAfter(clean, Stopwatch.GetElapsedTime(start));
         var report = Report = new SweepReport(PointsOf(clean), setup) { Clean = clean.Seen };
+        var isParallel = setup.ParallelRuns > 1 && report.Runs.Count > 1;
         await Parallel.ForEachAsync(
             report.Runs,
             new ParallelOptions { MaxDegreeOfParallelism = setup.ParallelRuns, CancellationToken = cancellationToken },
-            async (run, stop) =>
-            {
-                var (call, error) = RunName.IsProlonged(run) ? await TryWaitingAsync(clean, order, stop) : default;
-                var (own, outcome) = await RunWithReactionAsync(
-                    order with { Name = run, ProlongedCall = call, Reaction = Reaction.Timers }, stop);
-                outcome = outcome with { ErrorAfterWaiting = error };
-                // An interrupt during the repetition must not lose the finding.
-                var progress = report.Add(run, outcome);
-                var passesAgain = RunVerdict.Of(run, outcome).Result is RunResult.Failed
-                    && !outcome.HasPassedAgain
-                    && await PassesAsync(own, stop);
-                setup.Progress(passesAgain ? report.Add(run, outcome with { HasPassedAgain = true }) : progress);
-            });
+            async (run, stop) => await JudgeAsync(clean, order with { Name = run }, isAlone: !isParallel, stop));
+        foreach (var run in report.WithoutResult)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            await JudgeAsync(clean, order with { Name = run }, isAlone: true, cancellationToken);
+        }
+
         return null;
+    }
+
+    /// <summary>
+    /// Makes a run, and adds its result to the report. A run that was not reached gets a result only if it was alone, because another run
+    /// can have kept it from its point, for example with a lock file.
+    /// </summary>
+    private async Task JudgeAsync(SweepOutcome clean, RunOrder order, bool isAlone, CancellationToken stop)
+    {
+        var (run, report) = (order.Name!, Report!);
+        var (call, error) = RunName.IsProlonged(run) ? await TryWaitingAsync(clean, order, stop) : default;
+        var (own, outcome) = await RunWithReactionAsync(order with { ProlongedCall = call, Reaction = Reaction.Timers }, stop);
+        outcome = outcome with { ErrorAfterWaiting = error };
+        var result = RunVerdict.Of(run, outcome).Result;
+        if (result is RunResult.NotReached && !isAlone)
+        {
+            return;
+        }
+
+        // An interrupt during the repetition must not lose the finding.
+        var progress = report.Add(run, outcome);
+        var passesAgain = result is RunResult.Failed && !outcome.HasPassedAgain && await PassesAsync(own, stop);
+        setup.Progress(passesAgain ? report.Add(run, outcome with { HasPassedAgain = true }) : progress);
     }
 
     /// <summary>Makes the clean runs only if they can change the result.</summary>

@@ -27,6 +27,8 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
 
     public IReadOnlyList<string> NotTested => NamesOf(RunResult.NotTested);
 
+    public IReadOnlyList<string> WithoutResult => [.. Runs.Except(Results.Select(run => run.Name))];
+
     /// <summary>Gets whether no run has failed, and enough runs have tested something.</summary>
     public bool HasPassed => Failed.Count == 0 && Passed.Count > 0 && !(setup.RequireAll && HasMissedARun);
 
