@@ -48,6 +48,9 @@ internal sealed class ChildCommand : IDisposable
     /// <summary>Gets the exit code for the first signal that this process has received, or null.</summary>
     public int? SignalledCode => Signalled + _firstSignal;
 
+    /// <summary>Gets the first signal that this process has received, or null.</summary>
+    public PosixSignal? FirstSignal => _firstSignal is { } number ? Forwarded.First(one => one.Number == number).Signal : null;
+
     /// <summary>Returns the exit code, which is 128 plus the number of the signal if a signal has ended the command.</summary>
     /// <param name="variables">Changes of the environment. Null removes a variable.</param>
     /// <param name="output">Receives the output of a command that gets no input, or null to share the streams of this process.</param>

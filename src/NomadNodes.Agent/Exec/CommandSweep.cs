@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
 
@@ -71,7 +72,7 @@ internal sealed class CommandSweep(
         }
 
         var report = Console.IsErrorRedirected ? _loop.Report?.ToString() : _loop.Report?.WithSummaryLast();
-        console.WriteLine(refusal ?? report ?? "The sweep was stopped during its clean run.");
+        console.WriteLine(refusal ?? report ?? DescribeEarlyStop(command.FirstSignal));
         if (refusal is not null && Console.IsInputRedirected)
         {
             console.Note(NoInput);
@@ -84,6 +85,14 @@ internal sealed class CommandSweep(
         }
 
         return _loop.Report is { HasPassed: true } ? 0 : ExecCommand.Failure;
+    }
+
+    private static string DescribeEarlyStop(PosixSignal? signal)
+    {
+        var text = $"The sweep was stopped by {signal} during its clean run.";
+        return signal is PosixSignal.SIGTERM
+            ? $"{text} If the command calls 'kill 0', that signal also reaches the sweep. Use 'kill $(jobs -p)' instead."
+            : text;
     }
 
     /// <exception cref="OperationCanceledException">This process has received a signal.</exception>

@@ -150,6 +150,16 @@ public sealed class ExecSweepTests : IDisposable
         Assert.Contains("  GET /v1/nodes#1:error\n", errors, StringComparison.Ordinal);
     }
 
+    [ToolsFact("sh")]
+    public async Task SignalDuringTheCleanRun_IsNamed()
+    {
+        // With 'kill 0', the signal would also reach the process of this test.
+        var (code, _, errors) = await ExecAsync(["--sweep"], "kill $PPID; exec sleep 600");
+
+        Assert.Equal(143, code);
+        Assert.Matches("The sweep was stopped by SIGTERM during its clean run.*'kill 0'", errors);
+    }
+
     [ToolsFact("sh", "curl")]
     public async Task Point_GetsEachSelectedFailure_AlsoBeyondTheDefaultDepth()
     {
