@@ -22,10 +22,10 @@ internal static class MissedRequests
     {
         var page = journal.Read(new JournalQuery());
         var nearest = page.Entries
-            .Select(entry => (Entry: entry, IsElsewhere: !selector.HasPath(entry.Request), Mismatches: selector.Mismatches(entry).ToList()))
-            .OrderBy(one => (one.IsElsewhere, one.Mismatches.Count, -one.Entry.Sequence))
+            .Select(entry => (Entry: entry, Distance: DistanceOf(entry, selector), Mismatches: selector.Mismatches(entry).ToList()))
+            .OrderBy(one => (one.Distance, one.Mismatches.Count, -one.Entry.Sequence))
             .Take(Shown)
-            .OrderBy(one => (one.IsElsewhere, one.Mismatches.Count, one.Entry.Sequence))
+            .OrderBy(one => (one.Distance, one.Mismatches.Count, one.Entry.Sequence))
             .Select(one => Describe(one.Entry) + (one.Mismatches.Count == 0 ? "" : $" ({string.Join("; ", one.Mismatches)})"));
         var dropped = page.Dropped == 0 ? "" : $" {Dropped(journal, page)}";
         return [$"{result}{dropped} {Extent(page.Entries.Count, "nearest")}", .. nearest];
@@ -46,6 +46,10 @@ internal static class MissedRequests
         var error = NamedCondition.Shorten(entry.Error?.ReplaceLineEndings(" ") ?? "");
         return $"{entry.Sequence}: {entry.Request.Method} {entry.Request.Target}: {became} {error}".TrimEnd();
     }
+
+    // A request with another value at the pointer is nearer than one without that field, such as each poll of the service.
+    private static (bool HasOtherPath, bool LacksField) DistanceOf(JournalEntry entry, RequestSelector selector) =>
+        (!selector.HasPath(entry.Request), selector.Pointer is { } pointer && entry.Body?.Find(pointer).Exists is not true);
 
     private static string Extent(int count, string which) =>
         $"The journal contains {Requests(count)}{(count > Shown ? $"; the {which} {Shown}" : "")}{(count > 0 ? ":" : ".")}";
