@@ -12,7 +12,9 @@ internal static class ControlApi
 
     public static void MapControl(this IEndpointRouteBuilder app)
     {
-        var control = app.MapGroup(Prefix).WithTags("Control").WithMetadata(new ControlEndpoint()).RejectMalformedArguments();
+        var control = app.MapGroup(Prefix).WithTags("Control").WithMetadata(new ControlEndpoint())
+            .RejectMisplacedParameters()
+            .RejectMalformedArguments();
         control.MapServerStatus();
         control.MapReset();
         control.MapState();

@@ -30,6 +30,8 @@ internal sealed record SpellingRequest(IReadOnlyList<string> Misspelled) : ICont
         ["Token"] = ModelJson.Default.ACLToken,
     };
 
+    public static IReadOnlyList<string> Fields => [.. Types.Keys];
+
     public static SpellingRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => CheckedJson.Parse(body, errors, Read);
 
     private static SpellingRequest? Read(JsonElement root, DocumentErrors errors)

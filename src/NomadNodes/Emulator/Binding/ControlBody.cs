@@ -82,6 +82,10 @@ internal sealed class ControlBody : IBoundArgument
         return request;
     }
 
+    /// <summary>Gets the names of the fields that a JSON object of this type can have.</summary>
+    public static string[] FieldsOf(Type type) =>
+        [.. ControlJson.Options.GetTypeInfo(type).Properties.Where(member => member.Set is not null).Select(member => member.Name)];
+
     private static async Task<ReadOnlyMemory<byte>> ReadAsync(HttpRequest request)
     {
         // The additional byte lets the last read find the end without a larger buffer.
@@ -112,9 +116,8 @@ internal sealed class ControlBody : IBoundArgument
             return null;
         }
 
-        var type = (JsonTypeInfo<T>)ControlJson.Options.GetTypeInfo(typeof(T));
-        CheckedJson.RejectOthers(root, [.. type.Properties.Where(member => member.Set is not null).Select(member => member.Name)], errors);
-        return CheckedJson.Read(root, type, "", errors);
+        CheckedJson.RejectOthers(root, FieldsOf(typeof(T)), errors);
+        return CheckedJson.Read(root, (JsonTypeInfo<T>)ControlJson.Options.GetTypeInfo(typeof(T)), "", errors);
     }
 }
 

@@ -12,6 +12,14 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
 {
     public List<string> Errors => errors;
 
+    public static string DescribeUnknown(string name, IReadOnlyList<string> known)
+    {
+        var advice = Suggestion.Nearest(name, known) is { } nearest
+            ? $"Did you mean {nearest}?"
+            : $"The parameters are {string.Join(", ", known)}.";
+        return $"{name}: is not a known parameter. {advice}";
+    }
+
     /// <summary>Gets a value, or null if it is missing. <see cref="RejectOthers"/> reports an empty one.</summary>
     public string? Text(string name) =>
         query.TryGetValue(name, out var values) && (values[0] is { Length: > 0 } || emptiable.Contains(name)) ? values[0] ?? "" : null;
@@ -56,10 +64,7 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
         {
             if (!known.Contains(name, StringComparer.OrdinalIgnoreCase))
             {
-                var advice = Suggestion.Nearest(name, known) is { } nearest
-                    ? $"Did you mean {nearest}?"
-                    : $"The parameters are {string.Join(", ", known)}.";
-                errors.Add($"{name}: is not a known parameter. {advice}");
+                errors.Add(DescribeUnknown(name, known));
             }
             else if (StringValues.IsNullOrEmpty(values) && !emptiable.Contains(name, StringComparer.OrdinalIgnoreCase))
             {

@@ -13,7 +13,10 @@ internal static class FleetDocs
             + "add nodes without removing any, use `PUT /_emulator/nodes`.",
         new BodyDoc(
             "The body has the size of the fleet, a template for new nodes, and the weights of their node pools.",
-            new Example("""{"Count": 100, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan))),
+            new Example("""{"Count": 100, "Template": {"Datacenter": "dc2"}, "Pools": {"default": 3, "gpu": 1}}""", typeof(FleetPlan)))
+        {
+            Fields = ScaleRequest.Members,
+        },
         ControlDocs.Response("Done.", new Example("""{"Index": 107, "Count": 100, "Added": 100, "Removed": 0}""", typeof(FleetChange))),
         "Count: -1 is not a whole number between 0 and 100000.") with
     {

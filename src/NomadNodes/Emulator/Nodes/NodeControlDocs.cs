@@ -144,7 +144,10 @@ internal static class NodeControlDocs
             new Example(
                 """{"JoinAfter": "90s", "ReadyAfter": "10s", "ExtraAttributes": {"kernel.version": "6.12"}, "ByService": false}""",
                 typeof(RebootRequest)),
-            Required: false),
+            Required: false)
+        {
+            Fields = RebootRequest.Members,
+        },
         ControlDocs.Response("The state of the agent.", View)) with
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
@@ -175,7 +178,10 @@ internal static class NodeControlDocs
             + "`Attributes` of a node replace the generated ones, and its `ExtraAttributes` are added to them.",
         Body = new BodyDoc(
             "The nodes.",
-            new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest))),
+            new Example("""{"Nodes": [{"Name": "web-1", "NodePool": "gpu", "Status": "ready"}], "Fill": true}""", typeof(NodesRequest)))
+        {
+            Fields = NodesRequest.Fields,
+        },
         Responses =
         [
             ControlDocs.Response(

@@ -12,6 +12,10 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
     private static readonly string[] Members = [nameof(Nodes), nameof(Fill)];
     private static readonly StoredMembers StoredMembers = new(Members);
 
+    /// <summary>Gets the fields of both forms of an object, so also those of a single node.</summary>
+    public static IReadOnlyList<string> Fields =>
+        [.. Members, .. BootMembers.Names, .. ControlBody.FieldsOf(typeof(Node)), .. ControlBody.FieldsOf(typeof(DocumentNode))];
+
     public static NodesRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors)
     {
         if (body.IsEmpty)

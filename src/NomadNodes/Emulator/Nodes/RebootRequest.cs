@@ -15,7 +15,7 @@ internal sealed record RebootRequest(
     BootTimes Times, IReadOnlyDictionary<string, string>? Meta, IReadOnlyDictionary<string, string>? ExtraAttributes, bool? ByService)
     : IControlRequest<RebootRequest>
 {
-    private static readonly string[] Members = [.. BootMembers.Names, nameof(Meta), nameof(ExtraAttributes), nameof(ByService)];
+    public static readonly string[] Members = [.. BootMembers.Names, nameof(Meta), nameof(ExtraAttributes), nameof(ByService)];
 
     public static RebootRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
         body.IsEmpty

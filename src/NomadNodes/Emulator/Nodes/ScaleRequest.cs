@@ -7,7 +7,7 @@ namespace NomadNodes.Emulator;
 /// <summary>The body of POST /_emulator/nodes/scale: <c>{"Count": 5000, "Template": {…}, "Pools": {"gpu": 1, "default": 3}}</c>.</summary>
 internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleRequest>
 {
-    private static readonly string[] Members =
+    public static readonly string[] Members =
         [nameof(FleetPlan.Count), nameof(FleetPlan.Template), nameof(FleetPlan.Pools), .. BootMembers.Names];
 
     private static readonly string[] SeedMembers = [nameof(SeedFleet.Count), nameof(SeedFleet.NodePool), nameof(SeedFleet.Template)];

@@ -20,10 +20,11 @@ internal static class StateControlEndpoints
     /// <summary>
     /// Responds with an exported state. Secrets are included only on request, because documents are stored in files and shared with others.
     /// </summary>
-    public static IResult Export(IQueryCollection query, Snapshot state) => query["secrets"].ToString() switch
+    public static IResult Export(IQueryCollection query, Snapshot state) => query["secrets"] switch
     {
-        ("" or "true" or "false") and var secrets =>
+        ([] or ["true" or "false"]) and var secrets =>
             TypedResults.Json(ExportedState.ToDocument(state, secrets == "true"), ModelJson.Default.StateDocument, "application/json"),
+        [""] => new ControlError(["secrets: has no value. Send secrets=true or secrets=false."]),
         _ => new ControlError(["secrets: is not true or false."]),
     };
 

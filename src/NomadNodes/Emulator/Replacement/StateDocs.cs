@@ -37,7 +37,10 @@ internal static class StateDocs
             "The state.",
             new Example(
                 """{"NodePools": [{"Name": "gpu"}], "Nodes": [{"ID": "1ac61e33-a465-2ace-f63f-cffa1285e7eb", "Name": "mew", "Datacenter": "dc1", "NodePool": "gpu"}]}""",
-                typeof(StateDocument))),
+                typeof(StateDocument)))
+        {
+            Fields = StateDocumentReader.Members,
+        },
         Responses = [ControlDocs.Index("Done."), ControlDocs.Invalid("Nodes[0].ID: 'x' is not a valid UUID."), ControlDocs.Rejected],
         Details = """
             * A document without an `Index` is a seed. `{}` gives the state of a new server.

@@ -80,7 +80,11 @@ internal sealed record ParameterDoc(string Name, string In, string Type, string 
 /// <param name="Description">The fields and their effects.</param>
 /// <param name="Example">A valid body.</param>
 /// <param name="Required">Whether the endpoint rejects a request without a body.</param>
-internal sealed record BodyDoc(string Description, Example Example, bool Required = true);
+internal sealed record BodyDoc(string Description, Example Example, bool Required = true)
+{
+    /// <summary>Gets the names of all fields of a control call's body, or null if they are the properties of the example's type.</summary>
+    public IReadOnlyList<string>? Fields { get; init; }
+}
 
 /// <summary>The description of a response.</summary>
 /// <param name="Status">The status code.</param>

@@ -9,6 +9,9 @@ namespace NomadNodes.Emulator;
 /// <summary>The endpoints that manage fault rules.</summary>
 internal static class FaultControlEndpoints
 {
+    public const string ClearsAll =
+        "name: is not a parameter, because this call removes all rules. To remove one rule, send DELETE /_emulator/faults/NAME.";
+
     public static void MapFaults(this RouteGroupBuilder control)
     {
         var faults = control.MapGroup("/faults");
@@ -55,8 +58,13 @@ internal static class FaultControlEndpoints
         .Select(text => new ApiError(400, text))
         .FirstOrDefault();
 
-    private static ControlResult<FaultList> Clear(FaultRules rules)
+    private static ControlResult<FaultList> Clear(HttpRequest request, FaultRules rules)
     {
+        if (request.Query.ContainsKey("name"))
+        {
+            return new ControlError([ClearsAll]);
+        }
+
         rules.Clear();
         return List(rules);
     }

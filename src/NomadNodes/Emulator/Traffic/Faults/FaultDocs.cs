@@ -54,7 +54,10 @@ internal static class FaultDocs
         "The body is one rule, a list of rules, or an object with the field Faults. A missing Name is generated.",
         new Example(
             """{"Name": "busy", "Method": "GET", "Path": "/v1/node/*", "Count": 3, "Status": 503, "Text": "busy", "Headers": {"Retry-After": "1"}}""",
-            typeof(FaultRequest)));
+            typeof(FaultRequest)))
+    {
+        Fields = FaultsRequest.Fields,
+    };
 
     private static readonly ResponseDoc All = ControlDocs.Response(
         "All current rules.", """{"Faults": [{"Name": "slow", "Path": "/v1/nodes", "Delay": "250ms", "Matched": 4, "Applied": 4}]}""");
@@ -82,7 +85,7 @@ internal static class FaultDocs
     };
 
     public static readonly EndpointDoc Clear = ControlDocs.Call(
-        "Remove all fault rules", "Requests that a rule is delaying continue at once.", null, All);
+        "Remove all fault rules", "Requests that a rule is delaying continue at once.", null, All, FaultControlEndpoints.ClearsAll);
 
     public static readonly EndpointDoc Check = new("Check that fault rules were applied")
     {

@@ -153,6 +153,9 @@ internal sealed record FaultsRequest(IReadOnlyList<FaultRule> Rules) : IControlR
     private static readonly string[] ConditionMembers =
         [.. ControlJson.Options.GetTypeInfo(typeof(ConditionRequest)).Properties.Select(member => member.Name)];
 
+    /// <summary>Gets the fields of both forms of an object.</summary>
+    public static IReadOnlyList<string> Fields => [List, .. Members];
+
     public static FaultsRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors)
     {
         if (!body.IsEmpty)

@@ -1,0 +1,145 @@
+using System.Net;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using NomadNodes.Tests.OpenApi;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Emulator;
+
+/// <summary>A control call does not ignore a field in its query, or a misspelled parameter.</summary>
+public sealed partial class MisplacedParameterTests : ServerTest
+{
+    private const string FromClients = "namespace=default&region=global&pretty&stale&index=1&wait=1s";
+
+    // These endpoints reject each parameter that they do not take.
+    private static readonly string[] Strict =
+    [
+        "GET /history/check/", "GET /warnings/check", "GET /explanation", "GET /sweep",
+        "GET /requests", "DELETE /requests", "POST /requests",
+    ];
+
+    // The API document lists these names in the schema of a request, but no request has such a field.
+    private static readonly string[] NoFields = ["IsAlone", "Warnings"];
+
+    /// <summary>Gets each control endpoint of the API document, as in "PUT /node/{id}/reboot".</summary>
+    public static TheoryData<string> Endpoints =>
+    [
+        .. from path in CheckedInDocument.Root.GetProperty("paths").EnumerateObject()
+           where path.Name.StartsWith("/_emulator", StringComparison.Ordinal)
+           from operation in path.Value.EnumerateObject()
+           select $"{operation.Name.ToUpperInvariant()} {path.Name["/_emulator".Length..]}",
+    ];
+
+    [Theory]
+    [MemberData(nameof(Endpoints))]
+    public async Task Endpoint_RejectsItsFields_AndMisspelledParameters_ButNoOtherParameter(string endpoint)
+    {
+        var operation = OperationOf(endpoint);
+        foreach (var field in FieldsOf(operation).Except(NoFields))
+        {
+            var name = field.ToUpperInvariant();
+            Assert.Equal(
+                [$$"""{{name}}: is a field of the body, not a parameter. Send it in a JSON body, as in {"{{field}}": …}."""],
+                await ErrorsAsync(endpoint, $"{name}=1"));
+        }
+
+        foreach (var parameter in ParametersOf(operation))
+        {
+            var name = parameter + "x";
+            Assert.Equal([$"{name}: is not a known parameter. Did you mean {parameter}?"], await ErrorsAsync(endpoint, $"{name}=1"));
+        }
+
+        // The feed never ends.
+        if (endpoint is not "GET /feed" && !Strict.Any(start => endpoint.StartsWith(start, StringComparison.Ordinal)))
+        {
+            // A body that is not valid keeps the call from waiting and from changing anything.
+            var (method, path) = RequestOf(endpoint);
+            var body = method is "GET" ? null : "[";
+            var plain = await Server.SendAsync(method, path, body);
+            var withOthers = await Server.SendAsync(method, $"{path}?{FromClients}&cache-buster=1", body);
+            Assert.Equal(plain.Status, withOthers.Status);
+            Assert.True(plain.Status is not HttpStatusCode.BadRequest || plain.Text == withOthers.Text, withOthers.Text);
+        }
+    }
+
+    [Theory]
+    [InlineData("PUT /nodes", "NodeClass")]
+    [InlineData("PUT /nodes", "ExtraAttributes")]
+    [InlineData("POST /faults", "Faults")]
+    [InlineData("POST /spelling", "Job")]
+    [InlineData("PUT /allocations", "Namespace")]
+    public async Task FieldOfAnotherFormOfTheBody_IsRejected(string endpoint, string field) =>
+        Assert.Contains("is a field of the body", Assert.Single(await ErrorsAsync(endpoint, $"{field}=1")), StringComparison.Ordinal);
+
+    [Fact]
+    public async Task RejectedCall_ListsAllFields_AndChangesNothing()
+    {
+        var errors = await Server.ErrorsAsync(
+            HttpStatusCode.BadRequest, "PUT", "/_emulator/condition?NoQuorum=True&for=1m", """{"Follower": true}""");
+
+        Assert.Equal(["NoQuorum", "for"], errors.Select(error => error.Split(':')[0]));
+        Assert.False((await Server.SendOkAsync("GET", "/_emulator/condition")).GetProperty("Follower").GetBoolean());
+    }
+
+    [Theory]
+    [InlineData("name=a")]
+    [InlineData("Name")]
+    public async Task RemovalOfAllRules_TakesNoName(string query)
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """[{"Name": "a", "Status": 500}, {"Name": "b", "Status": 500}]""");
+
+        var error = Assert.Single(await ErrorsAsync("DELETE /faults", query));
+
+        Assert.EndsWith("send DELETE /_emulator/faults/NAME.", error, StringComparison.Ordinal);
+        Assert.Equal(2, (await Server.SendOkAsync("GET", "/_emulator/faults")).GetProperty("Faults").GetArrayLength());
+    }
+
+    [Theory]
+    [InlineData("GET /state", "secrets")]
+    [InlineData("GET /snapshots/{name}", "secrets=")]
+    public async Task Secrets_NeedsAValue(string endpoint, string query)
+    {
+        await Server.SendOkAsync("PUT", RequestOf("PUT /snapshots/{name}").Path);
+
+        Assert.Equal(["secrets: has no value. Send secrets=true or secrets=false."], await ErrorsAsync(endpoint, query));
+    }
+
+    private static JsonElement OperationOf(string endpoint)
+    {
+        var words = endpoint.Split(' ');
+        return CheckedInDocument.Root.GetProperty("paths").GetProperty($"/_emulator{words[1]}").GetProperty(words[0].ToLowerInvariant());
+    }
+
+    private static IEnumerable<string> FieldsOf(JsonElement operation)
+    {
+        if (!operation.TryGetProperty("requestBody", out var body))
+        {
+            return [];
+        }
+
+        var schema = CheckedInDocument.Resolve(body.GetProperty("content").GetProperty("application/json").GetProperty("schema"));
+        schema = schema.TryGetProperty("items", out var items) ? CheckedInDocument.Resolve(items) : schema;
+        return schema.TryGetProperty("properties", out var fields) ? fields.EnumerateObject().Select(field => field.Name) : [];
+    }
+
+    private static IEnumerable<string> ParametersOf(JsonElement operation) => operation.TryGetProperty("parameters", out var parameters)
+        ? parameters.EnumerateArray().Select(CheckedInDocument.Resolve)
+            .Where(parameter => parameter.GetProperty("in").GetString() == "query")
+            .Select(parameter => parameter.GetProperty("name").GetString()!)
+        : [];
+
+    private static (string Method, string Path) RequestOf(string endpoint)
+    {
+        var words = endpoint.Split(' ');
+        return (words[0], "/_emulator" + Placeholder().Replace(words[1], TestServer.OtherId));
+    }
+
+    private Task<string[]> ErrorsAsync(string endpoint, string query)
+    {
+        var (method, path) = RequestOf(endpoint);
+        return Server.ErrorsAsync(HttpStatusCode.BadRequest, method, $"{path}?{query}");
+    }
+
+    [GeneratedRegex(@"\{\w+\}")]
+    private static partial Regex Placeholder();
+}
