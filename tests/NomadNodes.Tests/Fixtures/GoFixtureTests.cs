@@ -40,6 +40,9 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     [ToolsFact("go")]
     public Task OldServer_SaysWhatToInstall() => RunWithAnOldServerAsync();
 
+    [ToolsFact("go")]
+    public Task PortThatIsNotPublished_IsNamed_AndLeavesNoCluster() => RunWithAServerInAContainerAsync();
+
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
         await WriteAsync("go.mod", "module drain\n\ngo 1.19\n");

@@ -32,11 +32,34 @@ public sealed class JavaScriptFixtureTests
         Assert.Matches("(?s)NomadNodes: Clock.Start.*The journal has no request of a service.*No round has run", output);
     }
 
-    private static async Task<(int Code, string Output)> RunAsync(string test)
+    [ToolsFact("node")]
+    public async Task PortThatIsNotPublished_IsNamed_AndLeavesNoCluster()
     {
-        using var directory = new AgentDirectory();
+        using var directory = CopyTests();
+
+        await ServerInContainer.AssertThatFixtureNamesTheCauseAsync(address => Command.RunAsync(
+            Command.TestRunnerLimit, directory.Path, [new("NOMAD_EMULATOR_ADDR", address)], "node", "threads.mjs"));
+    }
+
+    [ToolsFact("node")]
+    public async Task PortOfTheFirstCluster_IsNotGivenToAnotherProcess()
+    {
+        var (code, output) = await RunAsync("reserved.mjs");
+
+        Assert.True(code == 0, output);
+    }
+
+    private static AgentDirectory CopyTests()
+    {
+        var directory = new AgentDirectory();
         File.Copy(Repository.PathOf("samples", "javascript", "nomad.mjs"), Path.Combine(directory.Path, "nomad.mjs"));
         TestData.CopyTo(directory.Path, "javascript");
+        return directory;
+    }
+
+    private static async Task<(int Code, string Output)> RunAsync(string test)
+    {
+        using var directory = CopyTests();
         return await Command.RunAsync(
             Command.TestRunnerLimit, directory.Path, [], [.. directory.Program, "exec", "--", "node", test]);
     }

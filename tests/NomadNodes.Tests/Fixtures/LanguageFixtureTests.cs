@@ -162,6 +162,13 @@ public abstract class LanguageFixtureTests : IDisposable
         Assert.Contains($"server at {old.Urls.Single()} is too old for this fixture: install ", output, StringComparison.Ordinal);
     }
 
+    protected Task RunWithAServerInAContainerAsync() => ServerInContainer.AssertThatFixtureNamesTheCauseAsync(address =>
+    {
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_EMULATOR_ADDR"] = address;
+        return RunAsync(environment);
+    });
+
     protected async Task RunWithAWrongSettingAsync()
     {
         var environment = UserEnvironment.WithProgram();
@@ -211,7 +218,7 @@ public abstract class LanguageFixtureTests : IDisposable
         return Task.CompletedTask;
     });
 
-    private static async Task<WebApplication> StartMockAsync(RequestDelegate respond)
+    internal static async Task<WebApplication> StartMockAsync(RequestDelegate respond)
     {
         var builder = NomadHost.CreateBuilder();
         builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");

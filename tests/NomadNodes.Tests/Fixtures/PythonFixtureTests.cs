@@ -42,6 +42,9 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     public Task OldServer_SaysWhatToInstall() => RunWithAnOldServerAsync();
 
     [ToolsFact("pytest")]
+    public Task PortThatIsNotPublished_IsNamed_AndLeavesNoCluster() => RunWithAServerInAContainerAsync();
+
+    [ToolsFact("pytest")]
     public async Task PluginBesideACopy_NamesTheFileToDelete()
     {
         await WriteAsync("drain/conftest.py", await File.ReadAllTextAsync(Copy));
