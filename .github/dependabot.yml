@@ -32,7 +32,7 @@ updates:
 
   # Only the checks use npm packages.
   - package-ecosystem: npm
-    directories: [/build/javascript, /tests/clients, /tests/clients/generated, /tests/dashboard]
+    directories: [/build/javascript, /tests/clients, /tests/clients/generated, /tests/dashboard, /tests/fixtures/javascript]
     schedule:
       interval: monthly
     groups:
