@@ -10,13 +10,13 @@ touch "$log"
 server=
 trap '[ $? -eq 0 ] || cat "$log" >&2; stop_server; rm -rf "$scratch"' EXIT
 
-# example PAGE HEADING [NUMBER]: prints a block of bash, C# or XML from this section. The default is its first.
+# example PAGE HEADING [NUMBER]: prints a block of bash, C#, XML or a diff from this section. The default is its first.
 example() {
     awk -v heading="$2" -v number="${3:-1}" '
         /^```$/ && found { exit }
         found { print; next }
         sub(/^#+ /, "") { inside = ($0 == heading) }
-        inside && /^```(bash|csharp|xml)$/ { found = (++count == number) }
+        inside && /^```(bash|csharp|xml|diff)$/ { found = (++count == number) }
         END { exit !found }' "$repository/$1" || fail "$1 has no example ${3:-1} in the section '$2'"
 }
 
@@ -32,6 +32,17 @@ run() {
     eval "$commands"
     exec >&3 3>&-
     echo "install: $1, $2: passed after $((SECONDS - since)) s"
+}
+
+# change FILE PAGE HEADING [NUMBER]: applies a diff from this section to the file.
+change() {
+    local block old new text
+    block=$(example "${@:2}")
+    old=$(sed -n 's/^-//p' <<<"$block")
+    new=$(sed -n 's/^+//p' <<<"$block")
+    text=$(<"$1")
+    [[ -n $old && $text == *"$old"* ]] || fail "$1 does not have the lines that '$3' replaces"
+    printf '%s\n' "${text/"$old"/"$new"}" >"$1"
 }
 
 # serves PAGE HEADING: the block starts a server with the demo cluster and the manual.
@@ -131,6 +142,13 @@ run docs/aspnet.md "Create the projects"
 python3 "$repository/build/save-guide.py" . "$repository/docs/aspnet.md" >"$log"
 run docs/aspnet.md "See the server's log"
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
+printed 'Passed SweepTests\.'
+own_key="If your service has its own key for the address"
+change Drainer/Program.cs docs/aspnet.md "$own_key"
+change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$own_key" 2
+# The other tests do not set the key, so they would reach the default address.
+dotnet test Drainer.Tests --no-restore --filter EndpointTests >"$log"
+printed 'Passed: +1,'
 
 # A project with the package opens the dashboard. The stand-in for a browser passes the page back, which replaces the example's delay.
 dotnet new xunit -o Dashboard >"$log"

@@ -12,6 +12,11 @@ public static class WebApplicationFactoryExtensions
     /// NOMAD_REGION. If the server was started with a <see cref="TimeProvider"/>, the service gets the same one from its services.
     /// Its requests to the address in the environment variable NOMAD_ADDR fail: see <see cref="NomadServer.RefuseInheritedAddress"/>.
     /// </summary>
+    /// <remarks>
+    /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,
+    /// which can be a real one. For such a service, also call
+    /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.Address.ToString()))</c>.
+    /// </remarks>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
@@ -19,7 +24,15 @@ public static class WebApplicationFactoryExtensions
         this WebApplicationFactory<TEntryPoint> factory, NomadServer nomad, string? token = null)
         where TEntryPoint : class => factory.WithNomad(nomad, useClock: false, token);
 
-    /// <summary>Creates a factory whose service uses a Nomad server, and optionally its clock.</summary>
+    /// <summary>
+    /// Creates a factory whose service uses a Nomad server, and optionally its clock. The service gets the configuration values
+    /// NOMAD_ADDR, NOMAD_TOKEN and NOMAD_REGION.
+    /// </summary>
+    /// <remarks>
+    /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,
+    /// which can be a real one. For such a service, also call
+    /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.Address.ToString()))</c>.
+    /// </remarks>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
     /// <param name="useClock">Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider.</param>
