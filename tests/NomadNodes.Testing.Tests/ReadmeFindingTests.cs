@@ -12,9 +12,8 @@ public sealed class ReadmeFindingTests
     public async Task MachineThatIsTurnedOffDuringItsDrain_GetsTheFinding()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        var node = await nomad.Nodes.AddAsync(n => n.Named("web-1"));
+        var node = (await nomad.Nodes.AddAsync(3))[0];
         await nomad.Jobs.RunAsync("web", count: 3);
-        await nomad.Nodes.AddAsync(2);
 
         using var http = nomad.CreateClient();
         await http.PutAsJsonAsync($"/v1/node/{node.ID}/drain", new { DrainSpec = new { Deadline = 3_600_000_000_000 } });

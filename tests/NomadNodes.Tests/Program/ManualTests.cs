@@ -26,9 +26,9 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         Assert.Equal(await _client.GetStringAsync(Start + "docs/README.md"), await _client.GetStringAsync(Start));
 
     [Fact]
-    public async Task Readme_ListsEveryPage()
+    public async Task StartPage_ListsEveryPage()
     {
-        var table = (await _client.GetStringAsync(Start + "README.md")).Split("<table>")[1].Split("</table>")[0];
+        var table = (await _client.GetStringAsync(Start)).Split("<table>")[^1].Split("</table>")[0];
         var links = Links().Matches(table).Select(link => link.Groups[1].Value);
 
         Assert.Equal(Pages().Order(), links.Append(Start + "README.md").Append(Start + "docs/README.md").Order());
