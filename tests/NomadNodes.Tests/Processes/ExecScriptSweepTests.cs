@@ -146,6 +146,28 @@ public sealed class ExecScriptSweepTests : IDisposable
             [.. report.Split('\n').Where(line => line.Contains('#') || line.Contains("The s", StringComparison.Ordinal))];
     }
 
+    [ToolsTheory("sh", "curl")]
+    [InlineData(0, "", 0, "0 failed, 3 passed, 0 not reached.")]
+    [InlineData(0, "|| true", 1, "1 failed, 2 passed, 0 not reached.")]
+    [InlineData(75, "|| true", 1, "1 failed, 2 passed, 0 not reached.")]
+    public async Task ScriptWithALock_GetsTheVerdictOfASerialSweep(int codeOfSkip, string onError, int code, string counts)
+    {
+        // The script keeps its lock for a real second, so that the other runs find it taken.
+        var script = $$"""
+            mkdir lock || exit {{codeOfSkip}}
+            trap 'rmdir lock' EXIT
+            set -e
+            /bin/sleep 1
+            send v1/node/$node -o /dev/null
+            send v1/node/$node/eligibility -d '{"Eligibility": "ineligible"}'
+            send v1/node/pools -X PUT -d '{"Name": "spare"}' {{onError}}
+            """;
+
+        var errors = await _scripts.RunAsync(code, script, "--sweep", "--failures=error", "--parallel", "3");
+
+        Assert.Contains($"3 runs at 3 points: {counts}", errors, StringComparison.Ordinal);
+    }
+
     [ToolsFact("sh", "curl")]
     public async Task SuccessWithoutWork_Passes_AndIsListed()
     {

@@ -12,9 +12,7 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
         + "Its files stay from run to run. " + CommandSweep.NoInput;
 
     private ScriptEnd? _clean;
-
-    // The first run that needs the second start of a clean run makes it, while other runs go on.
-    private Lazy<Task<ObservedRun>>? _cleanTwice;
+    private ObservedRun? _cleanTwice;
 
     public IReadOnlyDictionary<string, string?> Defaults { get; } =
         new Dictionary<string, string?> { ["Simulation:Realistic"] = "true", ["Clock:Waits"] = "virtual" };
@@ -46,11 +44,17 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
             order, plan, settings, first => ScriptJudge.Judge(first, clean).Result is ScriptResult.NeedsSecondStart);
         _clean ??= run.First;
         var verdict = ScriptJudge.Judge(run.First, clean, run.Second);
+        // A script with a lock skips a start while another run has that lock. If that was its first start, the second one has got the
+        // failure. If it was the second one, the cluster differs from the clean run.
+        if (!order.IsAlone && (run.HasRestartedWithoutFailure || verdict.Result is ScriptResult.NeedsCleanSecondStart))
+        {
+            return (new SweepOutcome(Error: null, run.Seen) { NeedsToBeAlone = true }, run.Output);
+        }
+
         if (verdict.Result is ScriptResult.NeedsCleanSecondStart)
         {
-            var cleanTwice = LazyInitializer.EnsureInitialized(
-                ref _cleanTwice, () => new(() => ObserveAsync(order with { Name = null }, plan, settings, _ => true)));
-            verdict = ScriptJudge.Judge(run.First, clean, run.Second, (await cleanTwice.Value).Second);
+            _cleanTwice ??= await ObserveAsync(order with { Name = null }, plan, settings, _ => true);
+            verdict = ScriptJudge.Judge(run.First, clean, run.Second, _cleanTwice.Second);
         }
 
         var outcome = new SweepOutcome(verdict.Result is ScriptResult.Failed ? verdict.Sentence : null, run.Seen)
@@ -94,14 +98,18 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
             console.WriteLine($"The clean run:\n{summary}\n".ReplaceLineEndings());
         }
 
-        ScriptEnd? second = null;
-        if (needsSecondStart(first))
+        var seen = server.View(plan, rules);
+        if (!needsSecondStart(first))
         {
-            await server.Output.WriteLineAsync("nomadnodes: The script starts a second time.");
-            second = await StartAsync(script, server, order.Limit);
+            return new ObservedRun(first, Second: null, seen, server.Output.ToString());
         }
 
-        return new ObservedRun(first, second, server.View(plan, rules), server.Output.ToString());
+        await server.Output.WriteLineAsync("nomadnodes: The script starts a second time.");
+        var second = await StartAsync(script, server, order.Limit);
+        return new ObservedRun(first, second, server.View(plan, rules), server.Output.ToString())
+        {
+            HasRestartedWithoutFailure = seen.Injections.Count == 0,
+        };
     }
 
     private async Task<ScriptEnd> StartAsync(ScriptRun script, SweptServer server, TimeSpan limit)
@@ -111,5 +119,9 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
         return command.SignalledCode is null ? end : throw new OperationCanceledException();
     }
 
-    private sealed record ObservedRun(ScriptEnd First, ScriptEnd? Second, SweepView Seen, string Output);
+    private sealed record ObservedRun(ScriptEnd First, ScriptEnd? Second, SweepView Seen, string Output)
+    {
+        /// <summary>Gets whether there was a second start, although the first one has not got its failure.</summary>
+        public bool HasRestartedWithoutFailure { get; init; }
+    }
 }

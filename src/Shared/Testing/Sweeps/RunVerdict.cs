@@ -42,6 +42,7 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
         var isSoonAfterBreak = RunName.BreaksStream(run) && outcome.Seen.Injections.Count > 0 && sinceNotice < LeastTimeToReact;
         return outcome switch
         {
+            { NeedsToBeAlone: true } => new(RunResult.NotReached, NoRequest),
             { Untested: { } reason } => new(RunResult.NotTested, reason),
             { Error: { } error, Crash: CrashPhase.Ending } => new(RunResult.Failed, $"{error}\n{NeverEnded}"),
             { Error: { } error } when isSoonAfterBreak => new(RunResult.Failed, $"{error.TrimEnd()}\n{SoonAfterBreak}"),

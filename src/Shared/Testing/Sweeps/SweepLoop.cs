@@ -59,11 +59,11 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         await Parallel.ForEachAsync(
             report.Runs,
             new ParallelOptions { MaxDegreeOfParallelism = setup.ParallelRuns, CancellationToken = cancellationToken },
-            async (run, stop) => await JudgeAsync(clean, order with { Name = run }, isAlone: !isParallel, stop));
+            async (run, stop) => await JudgeAsync(clean, order with { Name = run, IsAlone = !isParallel }, stop));
         foreach (var run in report.WithoutResult)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            await JudgeAsync(clean, order with { Name = run }, isAlone: true, cancellationToken);
+            await JudgeAsync(clean, order with { Name = run }, cancellationToken);
         }
 
         return null;
@@ -73,14 +73,14 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
     /// Makes a run, and adds its result to the report. A run that was not reached gets a result only if it was alone, because another run
     /// can have kept it from its point, for example with a lock file.
     /// </summary>
-    private async Task JudgeAsync(SweepOutcome clean, RunOrder order, bool isAlone, CancellationToken stop)
+    private async Task JudgeAsync(SweepOutcome clean, RunOrder order, CancellationToken stop)
     {
         var (run, report) = (order.Name!, Report!);
         var (call, error) = RunName.IsProlonged(run) ? await TryWaitingAsync(clean, order, stop) : default;
         var (own, outcome) = await RunWithReactionAsync(order with { ProlongedCall = call, Reaction = Reaction.Timers }, stop);
         outcome = outcome with { ErrorAfterWaiting = error };
         var result = RunVerdict.Of(run, outcome).Result;
-        if (result is RunResult.NotReached && !isAlone)
+        if (result is RunResult.NotReached && !order.IsAlone)
         {
             return;
         }
@@ -254,6 +254,9 @@ internal sealed record RunOrder(string? Name, TimeSpan Limit)
 {
     /// <summary>Gets the real time for which a failure can wait for a clock that nothing moves.</summary>
     public required TimeSpan LongestStall { get; init; }
+
+    /// <summary>Gets whether no other run is in progress at the same time.</summary>
+    public bool IsAlone { get; init; } = true;
 
     /// <summary>Gets the number, from 1, of the call of RunUntilAsync that goes on after its condition is met, or null.</summary>
     public int? ProlongedCall { get; init; }

@@ -11,6 +11,9 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
     /// <summary>Gets why the run says nothing about the service, with the remedy, or null.</summary>
     public string? Untested { get; init; }
 
+    /// <summary>Gets whether the run was not alone, and has ended without a verdict because another run can have disturbed it.</summary>
+    public bool NeedsToBeAlone { get; init; }
+
     /// <summary>Gets what the user must know about the run if it passes, or null.</summary>
     public string? Caveat { get; init; }
 
