@@ -34,8 +34,9 @@ internal static class WarningDocs
               Examples are a script that starts curl for each request, and a loop over many paths.
             * If a read asks to block, a pause must last at least 50 ms. A read asks to block if it has an `index` above 0, or both `index`
               and `wait`.
-            * A call of `POST /_emulator/clock/sleep` is a pause. Each millisecond that passes on a manual clock is also a pause, unless it
-              passes in a step that the repeated requests have caused.
+            * A call of `POST /_emulator/clock/sleep` is a pause, unless your service closes it before its end.
+            * Each millisecond that passes on a manual clock is also a pause, unless it passes in a step that the repeated requests have
+              caused.
             * After a step with `AllTimersFollow`, real time does not count as a pause before a retry.
             * Requests are not a loop if they overlap, if your service sends other, new requests between them, or if the cluster changes
               between them.

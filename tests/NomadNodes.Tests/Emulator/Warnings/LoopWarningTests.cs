@@ -157,6 +157,21 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     [Fact]
+    public async Task SleepThatIsAbandoned_IsNoPause()
+    {
+        for (var sent = 0; sent < Many; sent += 50)
+        {
+            await RepeatAsync(50, "/v1/nodes");
+            using var abandon = new CancellationTokenSource();
+            var sleep = Server.Cluster.Get<Sleepers>().SleepAsync(TimeSpan.FromSeconds(30), abandon.Token);
+            await abandon.CancelAsync();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => sleep);
+        }
+
+        await SingleAsync("busy-loop");
+    }
+
+    [Fact]
     public async Task RealTime_IsNoPause_IfAllTimersFollowTheClock()
     {
         await Server.SendOkAsync("POST", "/_emulator/clock/step", """{"By": "0s", "Timeout": "0s", "AllTimersFollow": true}""");

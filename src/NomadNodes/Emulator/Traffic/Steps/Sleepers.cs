@@ -48,13 +48,15 @@ internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, Loop
 
         try
         {
-            return await end.Task.WaitAsync(cancellation);
+            var hasPassed = await end.Task.WaitAsync(cancellation);
+            // A sleep that the service abandons was only a timeout. The time that it has lasted can still be a pause.
+            loops.NotePause();
+            return hasPassed;
         }
         finally
         {
             timer.Dispose();
             Wake(end, hasPassed: false);
-            loops.NotePause();
             requests.EndSleep();
         }
     }
