@@ -44,6 +44,17 @@ public sealed class NodeFillerTests
     }
 
     [Fact]
+    public void NodesWithEqualSizes_ShareTheirCoresAndTheTextsOfTheirAttributes()
+    {
+        static Node Sized() => Fill(Bare with { NodeResources = new() { Cpu = new() { CpuShares = 123_456 } } });
+
+        // A test that runs at the same time can empty the cache between two calls.
+        Assert.Contains(Enumerable.Range(0, 3).Select(_ => (One: Sized(), Other: Sized())), pair =>
+            ReferenceEquals(pair.One.NodeResources!.Processors, pair.Other.NodeResources!.Processors)
+            && ReferenceEquals(pair.One.Attributes!["cpu.totalcompute"], pair.Other.Attributes!["cpu.totalcompute"]));
+    }
+
+    [Fact]
     public void Topology_IsNotShared_BetweenEqualSumsOfOtherCores()
     {
         var cpu = new NodeCpuResources { CpuShares = 4000, TotalCpuCores = 2 };

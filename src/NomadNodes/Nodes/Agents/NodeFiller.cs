@@ -1,31 +1,15 @@
-using System.Globalization;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Nodes;
 
 /// <summary>
-/// Fills in the properties of a plausible machine for a node that has only a few values. The generated values depend only on the node's ID,
-/// so they are the same every time.
+/// Fills in the properties of a plausible machine for a node that has only a few values. The generated values depend only on the node's ID
+/// and on the sizes that it has, so they are the same every time.
 /// </summary>
 internal static class NodeFiller
 {
-    private const int MHzPerCore = 2500;
-
-    // The signals of Linux, as a client reports them.
-    private const string Signals =
-        "SIGABRT,SIGALRM,SIGBUS,SIGCHLD,SIGCONT,SIGFPE,SIGHUP,SIGILL,SIGINT,SIGIO,SIGIOT,SIGKILL,SIGPIPE,SIGPROF,SIGQUIT,SIGSEGV,SIGSTOP,SIGSYS,"
-        + "SIGTERM,SIGTRAP,SIGTSTP,SIGTTIN,SIGTTOU,SIGURG,SIGUSR1,SIGUSR2,SIGWINCH,SIGXCPU,SIGXFSZ";
-
-    private const string Hostname = "unique.hostname";
-    private const string IPAddress = "unique.network.ip-address";
-    private const string Release = "nomad.version";
-    private const string CpuArch = "cpu.arch";
-    private const string KernelArch = "kernel.arch";
-    private const string ConsulDatacenter = "consul.datacenter";
-
-    // All nodes share what they have in common, which is most of their memory.
-    private static readonly Machine[] Machines = [new(cores: 4), new(cores: 8), new(cores: 16)];
+    private static readonly NodeResources NoResources = new();
     private static readonly NodeReservedResources NothingReserved = new();
     private static readonly NetworkResource Bridge = new() { Mode = "bridge", Device = "nomad" };
     private static readonly CompactMap<DriverInfo> Drivers = CompactMap<DriverInfo>.Of(new()
@@ -42,23 +26,17 @@ internal static class NodeFiller
     public static Node Fill(Node node, IntegrationSettings integrations, string release, string? address = null)
     {
         var id = UuidKey.Of(node.ID);
-        var machine = Machines[(uint)id.Low % Machines.Length];
+        var (sent, reserved) = (node.NodeResources ?? NoResources, node.ReservedResources ?? NothingReserved);
+        var machine = GeneratedMachine.Of(MachineSize.Of(id, sent, reserved));
         address ??= LoopbackAddress.Of(id);
-        var generated = machine.AttributesWith(integrations)
-            .With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]);
-        NetworkResource[] networks =
-            [new() { Mode = "host", Device = "eth0", CIDR = $"{address}/32", IP = address, MBits = 10_000 }, Bridge];
+        var generated = machine.AttributesOf(node, integrations, release, address);
         return node with
         {
             HTTPAddr = node.HTTPAddr.Length == 0 ? $"{address}:4646" : node.HTTPAddr,
             Attributes = node.Attributes is ExtraAttributes extra ? Merge(generated, extra) : node.Attributes ?? generated,
             Drivers = node.Drivers ?? Drivers,
-            NodeResources = node.NodeResources ?? machine.Resources with
-            {
-                Networks = networks,
-                NodeNetworks = NodeNetworks(node, networks),
-            },
-            ReservedResources = node.ReservedResources ?? NothingReserved,
+            NodeResources = WithNetworks(WithSizes(sent, machine.Resources), node, address),
+            ReservedResources = reserved,
             Links = node.Links ?? CompactMap<string>.Empty,
             Meta = node.Meta ?? CompactMap<string>.Empty,
             HostVolumes = node.HostVolumes ?? CompactMap<HostVolume>.Empty,
@@ -68,12 +46,44 @@ internal static class NodeFiller
         };
     }
 
+    private static NodeResources WithSizes(NodeResources sent, NodeResources generated)
+    {
+        var (cpu, processors) = sent switch
+        {
+            { Processors.Topology.Cores.Count: > 0 } => (sent.Cpu, sent.Processors),
+            { Cpu: { ReservableCpuCores.Count: > 0, TotalCpuCores: > 0 } } => (sent.Cpu, sent.Processors),
+            { Cpu.ReservableCpuCores.Count: > 0 } => (sent.Cpu with { TotalCpuCores = generated.Cpu.TotalCpuCores }, sent.Processors),
+            _ => (generated.Cpu, generated.Processors),
+        };
+        return sent with
+        {
+            Cpu = cpu,
+            Processors = processors,
+            Memory = generated.Memory,
+            Disk = generated.Disk,
+            MinDynamicPort = sent.MinDynamicPort == 0 ? generated.MinDynamicPort : sent.MinDynamicPort,
+            MaxDynamicPort = sent.MaxDynamicPort == 0 ? generated.MaxDynamicPort : sent.MaxDynamicPort,
+        };
+    }
+
+    private static NodeResources WithNetworks(NodeResources resources, Node node, string address)
+    {
+        if (resources is not { Networks: null, NodeNetworks: null })
+        {
+            return resources;
+        }
+
+        NetworkResource[] networks =
+            [new() { Mode = "host", Device = "eth0", CIDR = $"{address}/32", IP = address, MBits = 10_000 }, Bridge];
+        return resources with { Networks = networks, NodeNetworks = NodeNetworks(node, networks) };
+    }
+
     private static Dictionary<string, string> Merge(CompactMap<string> generated, ExtraAttributes extra)
     {
         var attributes = extra.AddTo(generated);
-        if (extra.TryGetValue(CpuArch, out var arch) && !extra.ContainsKey(KernelArch))
+        if (extra.TryGetValue(GeneratedMachine.CpuArch, out var arch) && !extra.ContainsKey(GeneratedMachine.KernelArch))
         {
-            attributes[KernelArch] = KernelArchOf(arch);
+            attributes[GeneratedMachine.KernelArch] = KernelArchOf(arch);
         }
 
         return attributes;
@@ -117,59 +127,6 @@ internal static class NodeFiller
         return LoopbackAddress.Of(HashedId.Of($"{selection} of {UuidKey.Of(node.ID)}"));
     }
 
-    private static Dictionary<string, string> Attributes(int cores, IntegrationSettings integrations)
-    {
-        var attributes = Attributes(cores);
-        if (integrations.Consul)
-        {
-            attributes["consul.connect"] = "true";
-            attributes[ConsulDatacenter] = "";
-            attributes["consul.grpc"] = "8502";
-            attributes["consul.version"] = "1.21.5";
-        }
-
-        if (integrations.Vault)
-        {
-            attributes["vault.accessible"] = "true";
-            attributes["vault.version"] = "1.20.4";
-        }
-
-        return attributes;
-    }
-
-    private static Dictionary<string, string> Attributes(int cores) => new()
-    {
-        ["arch"] = "x86",
-        [CpuArch] = "amd64",
-        ["cpu.frequency"] = Text(MHzPerCore),
-        ["cpu.modelname"] = "Virtual CPU @ 2.50GHz",
-        ["cpu.numcores"] = Text(cores),
-        ["cpu.reservablecores"] = Text(cores),
-        ["cpu.totalcompute"] = Text(cores * MHzPerCore),
-        ["cpu.usablecompute"] = Text(cores * MHzPerCore),
-        ["driver.docker"] = "1",
-        ["driver.docker.version"] = "28.2.2",
-        ["driver.exec"] = "1",
-        ["driver.raw_exec"] = "1",
-        [KernelArch] = "x86_64",
-        ["kernel.name"] = "linux",
-        ["kernel.version"] = "6.8.0",
-        ["memory.totalbytes"] = Text(cores * 4096L * 1024 * 1024),
-        ["nomad.service_discovery"] = "true",
-        [Release] = "",
-        ["os.name"] = "ubuntu",
-        ["os.signals"] = Signals,
-        ["os.version"] = "24.04",
-        ["plugins.cni.version.bridge"] = "v1.8.0",
-        ["plugins.cni.version.firewall"] = "v1.8.0",
-        ["plugins.cni.version.host-local"] = "v1.8.0",
-        ["plugins.cni.version.loopback"] = "v1.8.0",
-        ["plugins.cni.version.portmap"] = "v1.8.0",
-        [Hostname] = "",
-        [IPAddress] = "",
-        ["unique.storage.volume"] = "/dev/nvme0n1p1",
-    };
-
     private static DriverInfo Driver(Dictionary<string, string> attributes) => new()
     {
         Attributes = attributes,
@@ -177,32 +134,6 @@ internal static class NodeFiller
         Healthy = true,
         HealthDescription = "Healthy",
     };
-
-    private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);
-
-    /// <summary>One size of machine, without the values of a single node.</summary>
-    private sealed class Machine(int cores)
-    {
-        private readonly CompactMap<string>?[] _attributes = new CompactMap<string>?[4];
-
-        public NodeResources Resources { get; } = new()
-        {
-            Cpu = new()
-            {
-                CpuShares = cores * MHzPerCore,
-                TotalCpuCores = (ushort)cores,
-                ReservableCpuCores = CpuTopology.CoreIds(cores),
-            },
-            Memory = new() { MemoryMB = cores * 4096 },
-            Disk = new() { DiskMB = cores * 25_000 },
-            MinDynamicPort = 20_000,
-            MaxDynamicPort = 32_000,
-        };
-
-        public CompactMap<string> AttributesWith(IntegrationSettings integrations) =>
-            _attributes[(integrations.Consul ? 2 : 0) + (integrations.Vault ? 1 : 0)] ??=
-                CompactMap<string>.Of(Attributes(cores, integrations));
-    }
 }
 
 /// <summary>Attributes of a requested node that <see cref="NodeFiller"/> adds to the generated ones. Any others replace those.</summary>

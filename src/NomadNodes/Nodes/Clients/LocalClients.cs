@@ -1,4 +1,3 @@
-using System.Globalization;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -29,7 +28,7 @@ internal static class LocalClients
     public static Node CreateNode(UuidKey id, ServerSettings settings, Uri address)
     {
         var file = settings.AgentFile.Client;
-        var node = NodeFiller.Fill(new Node
+        return NodeFiller.Fill(new Node
         {
             ID = id.ToString(),
             Name = settings.Agent.Name,
@@ -41,39 +40,23 @@ internal static class LocalClients
             TLSEnabled = address.Scheme == Uri.UriSchemeHttps,
             Status = NodeStatus.Initializing,
             SchedulingEligibility = file.IsIneligible ? NodeEligibility.Ineligible : "",
+            NodeResources = SizesOf(file),
             ReservedResources = file.Reserved,
             HostVolumes = file.HostVolumes,
             HostNetworks = file.HostNetworks,
             NodeMaxAllocs = file.MaxAllocs,
         }, settings.Integrations, settings.Agent.Release);
-        return Size(node, file);
     }
 
     /// <summary>Nomad: if the configuration contains the sizes of the machine, the client reports them and does not measure.</summary>
-    private static Node Size(Node node, LocalClientSettings file)
+    private static NodeResources SizesOf(LocalClientSettings file) => new()
     {
-        var has = node.NodeResources!;
-        var (cpu, memory) = (Or(file.CpuShares, has.Cpu.CpuShares), Or(file.MemoryMB, has.Memory.MemoryMB));
-        return node with
-        {
-            NodeResources = has with
-            {
-                Cpu = has.Cpu with { CpuShares = cpu },
-                Memory = new() { MemoryMB = memory },
-                Disk = new() { DiskMB = Or(file.DiskMB, has.Disk.DiskMB) },
-                MinDynamicPort = Or(file.MinDynamicPort, has.MinDynamicPort),
-                MaxDynamicPort = Or(file.MaxDynamicPort, has.MaxDynamicPort),
-            },
-            Attributes = new Dictionary<string, string>(node.Attributes!)
-            {
-                ["cpu.totalcompute"] = cpu.ToString(CultureInfo.InvariantCulture),
-                ["cpu.usablecompute"] = cpu.ToString(CultureInfo.InvariantCulture),
-                ["memory.totalbytes"] = (memory * 1024 * 1024).ToString(CultureInfo.InvariantCulture),
-            },
-        };
-    }
-
-    private static long Or(long configured, long measured) => configured > 0 ? configured : measured;
+        Cpu = file.CpuShares > 0 ? new() { CpuShares = file.CpuShares } : NodeCpuResources.Empty,
+        Memory = file.MemoryMB > 0 ? new() { MemoryMB = file.MemoryMB } : NodeMemoryResources.Empty,
+        Disk = file.DiskMB > 0 ? new() { DiskMB = file.DiskMB } : NodeDiskResources.Empty,
+        MinDynamicPort = Math.Max(0, file.MinDynamicPort),
+        MaxDynamicPort = Math.Max(0, file.MaxDynamicPort),
+    };
 
     private static Dictionary<string, string> MetaOf(IReadOnlyList<string> pairs)
     {
