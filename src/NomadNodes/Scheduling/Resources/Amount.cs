@@ -39,21 +39,21 @@ internal readonly record struct Amount(long Cpu, long Memory, long Disk)
 
 /// <summary>
 /// The maximum resources of tasks that do not all run at the same time. Prestart tasks run before the main tasks, poststop tasks run after
-/// them, and sidecars run all the time.
+/// them, and poststart tasks beside them. Nomad: a prestart sidecar counts before and beside the main tasks, but not after them.
 /// </summary>
 internal struct PhaseSum
 {
     private Amount _before;
     private Amount _main;
     private Amount _after;
-    private Amount _sidecars;
 
     internal void Add(TaskLifecycleConfig? lifecycle, Amount amount)
     {
         switch (lifecycle)
         {
-            case { Sidecar: true }:
-                _sidecars += amount;
+            case { Hook: "prestart", Sidecar: true }:
+                _before += amount;
+                _main += amount;
                 break;
             case { Hook: "prestart" }:
                 _before += amount;
@@ -67,5 +67,5 @@ internal struct PhaseSum
         }
     }
 
-    internal readonly Amount Total() => _sidecars + Amount.Max(_before, Amount.Max(_main, _after));
+    internal readonly Amount Total() => Amount.Max(_before, Amount.Max(_main, _after));
 }
