@@ -13,14 +13,9 @@ internal static class AllocationMetrics
         var metrics = new List<Metric>();
         foreach (var alloc in allocs)
         {
-            if (alloc.ClientStatus != AllocClientStatus.Running)
+            foreach (var (name, requested) in RunningTasks.Of(alloc))
             {
-                continue;
-            }
-
-            foreach (var (name, task) in alloc.AllocatedResources?.Tasks ?? new Dictionary<string, AllocatedTaskResources>())
-            {
-                Add(metrics, LabelsOf(alloc, name), task, load.Of(alloc));
+                Add(metrics, LabelsOf(alloc, name), requested, load.Of(alloc, requested));
             }
         }
 
@@ -33,16 +28,15 @@ internal static class AllocationMetrics
         new("task", task), new("task_group", alloc.TaskGroup),
     ];
 
-    private static void Add(List<Metric> metrics, MetricLabel[] labels, AllocatedTaskResources task, double share)
+    private static void Add(List<Metric> metrics, MetricLabel[] labels, AllocatedTaskResources requested, TaskUsage usage)
     {
-        var memory = task.Memory.MemoryMB * MiB;
-        metrics.Add(new("nomad.client.allocs.cpu.allocated", task.Cpu.CpuShares, labels));
-        metrics.Add(new("nomad.client.allocs.cpu.total_percent", 100 * share, labels));
-        metrics.Add(new("nomad.client.allocs.cpu.total_ticks", task.Cpu.CpuShares * share, labels));
-        metrics.Add(new("nomad.client.allocs.cpu.user", 75 * share, labels));
-        metrics.Add(new("nomad.client.allocs.cpu.system", 25 * share, labels));
-        metrics.Add(new("nomad.client.allocs.memory.allocated", memory, labels));
-        metrics.Add(new("nomad.client.allocs.memory.usage", Math.Floor(memory * share), labels));
-        metrics.Add(new("nomad.client.allocs.memory.rss", Math.Floor(memory * share), labels));
+        metrics.Add(new("nomad.client.allocs.cpu.allocated", requested.Cpu.CpuShares, labels));
+        metrics.Add(new("nomad.client.allocs.cpu.total_percent", usage.Percent, labels));
+        metrics.Add(new("nomad.client.allocs.cpu.total_ticks", usage.Ticks, labels));
+        metrics.Add(new("nomad.client.allocs.cpu.user", usage.UserPercent, labels));
+        metrics.Add(new("nomad.client.allocs.cpu.system", usage.SystemPercent, labels));
+        metrics.Add(new("nomad.client.allocs.memory.allocated", requested.Memory.MemoryMB * MiB, labels));
+        metrics.Add(new("nomad.client.allocs.memory.usage", usage.Memory, labels));
+        metrics.Add(new("nomad.client.allocs.memory.rss", usage.Memory, labels));
     }
 }

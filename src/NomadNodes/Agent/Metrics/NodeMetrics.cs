@@ -1,5 +1,6 @@
 using NomadNodes.Model;
 using NomadNodes.Nodes;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Agent;
@@ -40,7 +41,7 @@ internal static class NodeMetrics
 
     private static void AddRoom(List<Metric> metrics, MetricLabel[] labels, Node node, IEnumerable<Allocation> allocs)
     {
-        var (cpu, memory, disk, pending, running, terminal) = (0L, 0L, 0L, 0, 0, 0);
+        var (allocated, pending, running, terminal) = (default(Amount), 0, 0, 0);
         foreach (var alloc in allocs)
         {
             if (alloc.ClientStatus == AllocClientStatus.Pending)
@@ -58,25 +59,21 @@ internal static class NodeMetrics
                 terminal++;
             }
 
-            if (alloc.IsClientTerminal || alloc.AllocatedResources is not { } taken)
+            // Nomad: an allocation that should stop counts as running, but its resources are free.
+            if (!alloc.IsTerminal)
             {
-                continue;
-            }
-
-            disk += taken.Shared.DiskMB;
-            foreach (var task in taken.Tasks?.Values ?? [])
-            {
-                cpu += task.Cpu.CpuShares;
-                memory += task.Memory.MemoryMB;
+                allocated += Amount.Of(alloc);
             }
         }
 
-        metrics.Add(new("nomad.client.allocated.cpu", cpu, labels));
-        metrics.Add(new("nomad.client.allocated.memory", memory, labels));
-        metrics.Add(new("nomad.client.allocated.disk", disk, labels));
-        metrics.Add(new("nomad.client.unallocated.cpu", Left(node.NodeResources?.Cpu.CpuShares, cpu), labels));
-        metrics.Add(new("nomad.client.unallocated.memory", Left(node.NodeResources?.Memory.MemoryMB, memory), labels));
-        metrics.Add(new("nomad.client.unallocated.disk", Left(node.NodeResources?.Disk.DiskMB, disk), labels));
+        // Nomad: these values can be negative.
+        var unallocated = NodeCapacity.RoomOf(node) - allocated;
+        metrics.Add(new("nomad.client.allocated.cpu", allocated.Cpu, labels));
+        metrics.Add(new("nomad.client.allocated.memory", allocated.Memory, labels));
+        metrics.Add(new("nomad.client.allocated.disk", allocated.Disk, labels));
+        metrics.Add(new("nomad.client.unallocated.cpu", unallocated.Cpu, labels));
+        metrics.Add(new("nomad.client.unallocated.memory", unallocated.Memory, labels));
+        metrics.Add(new("nomad.client.unallocated.disk", unallocated.Disk, labels));
         metrics.Add(new("nomad.client.allocations.pending", pending, labels));
         metrics.Add(new("nomad.client.allocations.running", running, labels));
         metrics.Add(new("nomad.client.allocations.terminal", terminal, labels));
@@ -104,6 +101,4 @@ internal static class NodeMetrics
         metrics.Add(new("nomad.client.host.disk.inodes_percent", host.InodesPercent, disk));
         metrics.Add(new("nomad.client.uptime", host.Uptime, labels));
     }
-
-    private static long Left(long? room, long taken) => Math.Max(0, (room ?? 0) - taken);
 }

@@ -5,32 +5,23 @@ namespace NomadNodes.Nodes;
 /// <summary>The resource usage of an allocation's tasks, in the form that its client reports.</summary>
 internal sealed class AllocationStats(NodeLoad load)
 {
-    private const long MiB = 1L << 20;
-
     /// <param name="alloc">The allocation.</param>
     /// <param name="task">The name of a task, or an empty string for all.</param>
     public byte[] Of(Allocation alloc, string task = "") => WireBytes.Of(alloc, (w, one) => Write(w, one, task));
 
     private void Write(GoWriter w, Allocation alloc, string only)
     {
-        var share = load.Of(alloc);
         var now = Timestamp.FromDateTimeOffset(load.Now).ToUnixNanoseconds();
-        var tasks = (alloc.AllocatedResources?.Tasks ?? new Dictionary<string, AllocatedTaskResources>())
-            .Where(task => only.Length == 0 || task.Key == only)
-            .ToDictionary();
+        var tasks = UsagesOf(alloc).Where(task => only.Length == 0 || task.Key == only).ToDictionary();
         w.BeginObject();
-        WriteUsage(
-            w,
-            tasks.Values.Sum(task => task.Cpu.CpuShares) * share,
-            (long)(tasks.Values.Sum(task => task.Memory.MemoryMB) * MiB * share),
-            share);
+        WriteUsage(w, tasks.Values.Aggregate(default(TaskUsage), (sum, usage) => sum + usage));
         w.Name("Tasks"u8);
         w.BeginObject();
-        foreach (var (name, task) in tasks)
+        foreach (var (name, usage) in tasks)
         {
             w.Name(name);
             w.BeginObject();
-            WriteUsage(w, task.Cpu.CpuShares * share, (long)(task.Memory.MemoryMB * MiB * share), share);
+            WriteUsage(w, usage);
             w.Member("Timestamp"u8, now);
             w.MemberOrNull("Pids"u8, null);
             w.EndObject();
@@ -41,23 +32,38 @@ internal sealed class AllocationStats(NodeLoad load)
         w.EndObject();
     }
 
-    private static void WriteUsage(GoWriter w, double ticks, long memory, double share)
+    /// <summary>Nomad: a task that has not started is missing, and one that has ended is still listed.</summary>
+    private Dictionary<string, TaskUsage> UsagesOf(Allocation alloc)
+    {
+        var usages = RunningTasks.Of(alloc).ToDictionary(task => task.Key, task => load.Of(alloc, task.Value));
+        foreach (var (name, state) in alloc.TaskStates ?? CompactMap<TaskState>.Empty)
+        {
+            if (!state.StartedAt.IsZero)
+            {
+                usages.TryAdd(name, default);
+            }
+        }
+
+        return usages;
+    }
+
+    private static void WriteUsage(GoWriter w, TaskUsage usage)
     {
         w.Name("ResourceUsage"u8);
         w.BeginObject();
         w.Name("MemoryStats"u8);
         w.BeginObject();
-        w.Member("RSS"u8, memory);
-        w.Member("Usage"u8, memory);
-        w.Member("MaxUsage"u8, memory);
+        w.Member("RSS"u8, usage.Memory);
+        w.Member("Usage"u8, usage.Memory);
+        w.Member("MaxUsage"u8, usage.Memory);
         w.List("Measured"u8, ["RSS", "Usage", "Max Usage"]);
         w.EndObject();
         w.Name("CpuStats"u8);
         w.BeginObject();
-        w.Member("SystemMode"u8, (double?)(25 * share));
-        w.Member("UserMode"u8, (double?)(75 * share));
-        w.Member("TotalTicks"u8, (double?)ticks);
-        w.Member("Percent"u8, (double?)(100 * share));
+        w.Member("SystemMode"u8, (double?)usage.SystemPercent);
+        w.Member("UserMode"u8, (double?)usage.UserPercent);
+        w.Member("TotalTicks"u8, (double?)usage.Ticks);
+        w.Member("Percent"u8, (double?)usage.Percent);
         w.List("Measured"u8, ["System Mode", "User Mode", "Percent"]);
         w.EndObject();
         w.EndObject();

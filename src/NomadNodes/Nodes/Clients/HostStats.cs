@@ -105,7 +105,7 @@ internal readonly record struct HostFigures(
         var disk = (resources?.Disk?.DiskMB ?? 0) * MiB;
         return new HostFigures(
             cpu,
-            Math.Max(1, (int)(resources?.Cpu?.TotalCpuCores ?? 1)),
+            NodeLoad.CoresOf(resources),
             cpu * (resources?.Cpu?.CpuShares ?? 0),
             total,
             (long)(memory * total),

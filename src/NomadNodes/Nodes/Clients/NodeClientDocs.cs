@@ -59,7 +59,8 @@ internal static class NodeClientDocs
 
     public static readonly EndpointDoc AllocationStats = new("Read the resource usage of an allocation")
     {
-        Description = "Simulated: about half of the resources that the tasks request.",
+        Description = "Simulated: a running task uses about half of the resources that it requests, and other tasks use nothing. "
+            + "`TotalTicks` is in MHz, and a `Percent` of 100 is one core. The usage of the allocation is the sum of its tasks.",
         Parameters = [Allocation, ParameterDoc.Text("task", "Only this task.", "webapp")],
         Responses =
         [

@@ -1,5 +1,6 @@
 using NomadNodes.Allocations;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Simulation;
@@ -301,8 +302,7 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
 
     private bool IsDead(JobTask task) => StateOf(task).State == ClientTasks.Dead;
 
-    private bool HasProcess(JobTask task) =>
-        StateOf(task) is { State: ClientTasks.Running } or { State: ClientTasks.Pending, KillingSince: not null };
+    private bool HasProcess(JobTask task) => RunningTasks.HasProcess(StateOf(task));
 
     private bool IsWorking(JobTask task) => !task.IsPoststop && !IsDead(task);
 
