@@ -35,6 +35,7 @@ internal static class JobActionDocs
             CommonDocs.Error("JobID is missing in the body", JobErrors.NoStableId),
             CommonDocs.Error("The body contains another JobID", JobErrors.OtherId),
             CommonDocs.Error("The job does not have this version", JobErrors.NoVersion("default", "web", 3)),
+            CommonDocs.Error("The node pool of this version was deleted", JobErrors.NoPool("web", "old")),
             .. CommonDocs.BodyErrors,
         ],
     };

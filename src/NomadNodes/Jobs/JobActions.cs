@@ -52,6 +52,12 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
                 return JobErrors.NoVersion(ns, id, version);
             }
 
+            // Nomad: a request that does not change the value succeeds without the node pool.
+            if (found.Stable != isStable && JobRegistrationRules.CheckPool(write, found) is { } missing)
+            {
+                return missing;
+            }
+
             var index = write.NextIndex();
             JobVersions.Replace(write, found with { Stable = isStable, ModifyIndex = index });
             return index;

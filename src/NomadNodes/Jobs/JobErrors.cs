@@ -47,6 +47,11 @@ internal static class JobErrors
     public static ApiError NoVersion(string ns, string id, ulong version) =>
         new(500, $"job {GoText.Quote(id)} in namespace {GoText.Quote(ns)} at version {version} not found");
 
+    public static ApiError NoPool(string id, string pool) =>
+        new(500, $"job {GoText.Quote(id)} is in nonexistent node pool {GoText.Quote(pool)}");
+
+    public static ApiError NotStopped(ApiError reason) => new(500, "UpsertJob failed: " + reason.Text);
+
     /// <summary>Nomad: an error without a status code, which becomes 500.</summary>
     public static ApiError BadParameter(string reason) => new(500, reason);
 

@@ -47,6 +47,7 @@ internal static class JobRegistrationDocs
         Responses =
         [
             ResponseDoc.Written("Done.", JobExamples.DeregisterResponse),
+            CommonDocs.Error("The job's node pool was deleted, and purge is not set", JobErrors.NotStopped(JobErrors.NoPool("web", "old"))),
             CommonDocs.Error("purge is not a boolean", JobErrors.BadParameter("Failed to parse value of \"purge\" (x) as a bool: …")),
         ],
     };

@@ -111,7 +111,7 @@ internal static class JobRegistrationEndpoints
         }
 
         return request.Authorize(Permission.OneInNamespace(request.Namespace, purge ? Purging : Stopping), out var error)
-            ? Response.Written<JobDeregisterResponse>(
+            ? Response.Written(
                 await jobs.DeregisterAsync(request.Namespace, id, purge, evalPriority, noShutdownDelay),
                 static written => written.Index)
             : error;

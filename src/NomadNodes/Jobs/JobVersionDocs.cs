@@ -90,6 +90,7 @@ internal static class JobVersionDocs
             CommonDocs.Error("The job does not have this version", JobErrors.NoVersion("default", "web", 9)),
             CommonDocs.Error("The job has this version now", VersionErrors.IsCurrent),
             CommonDocs.Error("The job has another version than EnforcePriorVersion", VersionErrors.OtherPriorVersion(2, 1)),
+            CommonDocs.Error("The node pool of this version was deleted", JobErrors.Invalid([JobErrors.NoPool("web", "old").Text])),
             .. CommonDocs.BodyErrors,
         ],
     };

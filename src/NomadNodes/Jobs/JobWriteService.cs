@@ -61,11 +61,19 @@ internal sealed class JobWriteService(StateStore store, Func<Guid> newId, Server
     /// <param name="purge">Whether to remove the job and its allocations.</param>
     /// <param name="evalPriority">The priority of the evaluation. 0 means the priority of the job.</param>
     /// <param name="noShutdownDelay">Whether the tasks are stopped without their shutdown delay.</param>
-    public Task<JobDeregisterResponse> DeregisterAsync(
-        string ns, string id, bool purge, long evalPriority = 0, bool noShutdownDelay = false) => store.WriteAsync(write =>
-        write.Jobs.Find(new JobKey(ns, id)) is { } job
-            ? JobDeregistration.Deregister(write, job, purge, NewId(), evalPriority, noShutdownDelay)
-            : JobDeregisterResponse.Nothing);
+    public Task<Outcome<JobDeregisterResponse>> DeregisterAsync(
+        string ns, string id, bool purge, long evalPriority = 0, bool noShutdownDelay = false) =>
+        store.WriteAsync<Outcome<JobDeregisterResponse>>(write =>
+        {
+            if (write.Jobs.Find(new JobKey(ns, id)) is not { } job)
+            {
+                return JobDeregisterResponse.Nothing;
+            }
+
+            return !purge && JobRegistrationRules.CheckPool(write, job) is { } missing
+                ? JobErrors.NotStopped(missing)
+                : JobDeregistration.Deregister(write, job, purge, NewId(), evalPriority, noShutdownDelay);
+        });
 
     private string NewId() => newId().ToString();
 }

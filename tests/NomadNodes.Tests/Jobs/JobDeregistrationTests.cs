@@ -26,7 +26,7 @@ public sealed class JobDeregistrationTests : IDisposable
     {
         await RegisterAsync($"\"Type\":\"{type}\",\"Priority\":70");
 
-        var response = await _jobs.DeregisterAsync("default", "web", purge: false);
+        var response = await DeregisterAsync("default", "web", purge: false);
 
         var job = Stored();
         Assert.Equal(new JobDeregisterResponse(response.EvalID, First + 1, First + 1, First + 1), response);
@@ -59,7 +59,7 @@ public sealed class JobDeregistrationTests : IDisposable
     {
         await RegisterAsync("\"Type\":\"batch\",\"ParameterizedJob\":{}");
 
-        Assert.Equal(new JobDeregisterResponse("", First + 1, First + 1, First + 1), await _jobs.DeregisterAsync("default", "web", purge));
+        Assert.Equal(new JobDeregisterResponse("", First + 1, First + 1, First + 1), await DeregisterAsync("default", "web", purge));
 
         Assert.Equal(0, Now.Evals.Count);
         Assert.Equal(purge ? null : JobStatus.Dead, Now.Jobs.Find(new JobKey("default", "web"))?.Record.Status);
@@ -71,7 +71,7 @@ public sealed class JobDeregistrationTests : IDisposable
         var registered = await RegisterAsync();
         await PutAllocAsync(AllocClientStatus.Running);
 
-        var response = await _jobs.DeregisterAsync("default", "web", purge: true);
+        var response = await DeregisterAsync("default", "web", purge: true);
 
         Assert.Equal((0, 0, 0, 0), (Now.Jobs.Count, Now.JobSummaries.Count, Now.Allocs.Count, Now.Deployments.Count));
         Assert.NotNull(Now.Evals.Find(UuidKey.Of(registered.EvalID)));
@@ -86,7 +86,7 @@ public sealed class JobDeregistrationTests : IDisposable
     {
         await RegisterAsync();
 
-        Assert.Equal(JobDeregisterResponse.Nothing, await _jobs.DeregisterAsync(ns, id, purge: true));
+        Assert.Equal(JobDeregisterResponse.Nothing, await DeregisterAsync(ns, id, purge: true));
         Assert.Equal((First, 1), (Now.Index, Now.Jobs.Count));
     }
 
@@ -136,4 +136,10 @@ public sealed class JobDeregistrationTests : IDisposable
     });
 
     private Job Stored() => Now.Jobs.Find(new JobKey("default", "web"))!.Record;
+
+    private async Task<JobDeregisterResponse> DeregisterAsync(string ns, string id, bool purge)
+    {
+        Assert.True((await _jobs.DeregisterAsync(ns, id, purge)).Succeeded(out var response, out var error), error?.Text);
+        return response;
+    }
 }

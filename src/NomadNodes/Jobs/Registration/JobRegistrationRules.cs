@@ -15,8 +15,7 @@ internal static class JobRegistrationRules
     /// <summary>Returns all validation errors.</summary>
     public static ValidationErrors Validate(WriteTransaction write, Job job, ServerCapabilities capabilities)
     {
-        var errors = PlaceErrors(write, job);
-        errors.AddRange(PoolErrors(write, job));
+        var errors = ValidatePlace(write, job);
         errors.AddRange(JobValidation.Validate(job, capabilities, JobWarnings.Oversubscribes(write, job)));
         return errors;
     }
@@ -57,10 +56,10 @@ internal static class JobRegistrationRules
             ?? JobErrors.KindChanged("parameterized", IsParameterized(known), IsParameterized(job));
     }
 
-    /// <summary>Returns an error if the namespace of the job does not allow its node pool.</summary>
-    public static ValidationErrors PoolErrors(WriteTransaction write, Job job)
+    /// <summary>Returns the errors of the namespace and the node pool, which can change after a version of the job was stored.</summary>
+    public static ValidationErrors ValidatePlace(WriteTransaction write, Job job)
     {
-        var errors = new ValidationErrors();
+        var errors = PlaceErrors(write, job);
         if (write.Namespaces.Find(new TextKey(job.Namespace))?.NodePoolConfiguration?.Allows(job.NodePool) == false)
         {
             errors.Add($"namespace {GoText.Quote(job.Namespace)} does not allow jobs to use node pool {GoText.Quote(job.NodePool)}");
@@ -68,6 +67,10 @@ internal static class JobRegistrationRules
 
         return errors;
     }
+
+    /// <summary>Returns null if the node pool of the job exists. Nomad: no request stores a version of a job without its pool.</summary>
+    public static ApiError? CheckPool(WriteTransaction write, Job job) =>
+        write.NodePools.Find(new TextKey(job.NodePool)) is null ? JobErrors.NoPool(job.ID, job.NodePool) : null;
 
     // Nomad: a dispatched job has the block of its parent, but is not parameterized. So it cannot be registered again with that block.
     private static bool IsParameterized(Job job) => job is { ParameterizedJob: not null, Dispatched: false };
@@ -86,9 +89,11 @@ internal static class JobRegistrationRules
                 : $"used task drivers [{string.Join(' ', drivers)}] are not allowed in namespace {GoText.Quote(ns.Name)}");
         }
 
-        errors.AddIf(
-            write.NodePools.Find(new TextKey(job.NodePool)) is null,
-            $"job {GoText.Quote(job.ID)} is in nonexistent node pool {GoText.Quote(job.NodePool)}");
+        if (CheckPool(write, job) is { } missing)
+        {
+            errors.Add(missing.Text);
+        }
+
         return errors;
     }
 

@@ -79,7 +79,7 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits l
 
         return jobModifyIndex != 0 && jobModifyIndex != job.JobModifyIndex
             ? JobErrors.IndexConflict(jobModifyIndex, job.JobModifyIndex)
-            : null;
+            : JobRegistrationRules.CheckPool(write, job);
     }
 
     private JobScaleResponse Scale(WriteTransaction write, Job job, TaskGroup group, long count, JobScaleRequest request)

@@ -62,6 +62,7 @@ internal static class ScalingDocs
             CommonDocs.Error("The job has no such group", ScalingErrors.NoGroup("g")),
             CommonDocs.Error("The count is outside the group's scaling policy", ScalingErrors.AboveMaximum(6, 5)),
             CommonDocs.Error("A deployment of the job is running", ScalingErrors.DeploymentIsActive),
+            CommonDocs.Error("The job's node pool was deleted, and the body has a Count", JobErrors.NoPool("web", "old")),
             .. CommonDocs.BodyErrors,
         ],
     };

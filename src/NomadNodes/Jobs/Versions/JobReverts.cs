@@ -30,7 +30,7 @@ internal sealed class JobReverts(StateStore store, Func<Guid> newId)
                 return JobErrors.NoVersion(key.Namespace, key.ID, request.JobVersion);
             }
 
-            if (JobRegistrationRules.PoolErrors(write, older) is { Count: > 0 } errors)
+            if (JobRegistrationRules.ValidatePlace(write, older) is { Count: > 0 } errors)
             {
                 return JobErrors.Invalid(errors);
             }
