@@ -27,6 +27,7 @@ internal sealed partial class LocalClient(
     private UuidKey _id;
     private Stage _stage;
     private DateTimeOffset? _due;
+    private bool _hasStarted;
 
     private enum Stage
     {
@@ -90,7 +91,9 @@ internal sealed partial class LocalClient(
             return StepResult.Until(_due);
         }
 
-        Expect(await registrar.RegisterAsync([LocalClients.CreateNode(_id, mode.Settings, _address)], fill: true));
+        // The agent starts together with the server. It keeps running when the state is replaced.
+        Expect(await registrar.RegisterAsync([LocalClients.CreateNode(_id, mode.Settings, _address)], restartsAgents: !_hasStarted));
+        _hasStarted = true;
         Enter(Stage.Registered);
         return StepResult.Acted;
     }

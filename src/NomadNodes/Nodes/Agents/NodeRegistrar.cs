@@ -21,8 +21,9 @@ internal sealed class NodeRegistrar(
     /// A machine that is off starts.
     /// </summary>
     /// <param name="boots">The times of the machines that boot, by the position of their nodes.</param>
+    /// <param name="restartsAgents">Whether the agents of known nodes have restarted. Otherwise, they only send their nodes again.</param>
     public Task<Outcome<RegisteredNodes>> RegisterAsync(
-        IReadOnlyList<Node> nodes, bool fill = false, IReadOnlyList<BootTimes?>? boots = null) =>
+        IReadOnlyList<Node> nodes, bool fill = false, IReadOnlyList<BootTimes?>? boots = null, bool restartsAgents = true) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
             var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
@@ -50,7 +51,7 @@ internal sealed class NodeRegistrar(
                 registered[at] = boot?.Joining(node) ?? node;
                 if (boot is not { IsAbsentAtFirst: true } && !isOff[at])
                 {
-                    Register(write, registered[at]);
+                    Register(write, registered[at], isRestart: known is not null && restartsAgents);
                 }
             }
 
@@ -71,11 +72,14 @@ internal sealed class NodeRegistrar(
         });
 
     /// <summary>Registers a node that has passed its checks, and creates the evaluations that it requires.</summary>
-    public void Register(WriteTransaction write, Node node)
+    public void Register(WriteTransaction write, Node node, bool isRestart = false)
     {
-        if (NodeRegistration.RegisterDescribed(write, node) is { } toEvaluate)
+        var hasChanged = NodeRegistration.RegisterDescribed(write, node) is not null;
+        // Nomad: an agent that starts never sends quite the same node. Without the simulation, the test is the agent and sends all of it.
+        if (hasChanged || (isRestart && mode.Value.Simulation is SimulationMode.Auto))
         {
-            evaluations.Create(write, toEvaluate, toEvaluate.ModifyIndex);
+            var stored = write.Nodes.Find(UuidKey.Of(node.ID))!;
+            evaluations.Create(write, stored, stored.ModifyIndex);
         }
     }
 
