@@ -45,6 +45,17 @@ public sealed class ClusterPortTests : ClusterTest
     }
 
     [Fact]
+    public async Task Host_HasTheServersPort_IfTheRequestCameToThePortOfACluster()
+    {
+        var address = await StartAsync("one", nodes: 0);
+        using var client = new HttpClient();
+
+        Assert.Equal(
+            $$"""{"Clusters":[{"Name":"one","Host":"one.localhost:{{Server.Port}}","Address":"{{address}}"}]}""",
+            await client.GetStringAsync(new Uri(address + "/_emulator/clusters")));
+    }
+
+    [Fact]
     public async Task Cluster_CanRemoveItselfThroughItsPort()
     {
         var address = await StartAsync("one", nodes: 0);

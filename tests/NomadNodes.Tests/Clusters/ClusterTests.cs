@@ -18,6 +18,32 @@ public sealed class ClusterTests : ClusterTest
         Assert.Equal($$"""{"Clusters":[{{made.GetRawText()}}]}""", (await Server.SendOkAsync("GET", "/_emulator/clusters")).GetRawText());
     }
 
+    [Theory]
+    [InlineData("localhost:14646", 14646)]
+    [InlineData("[::1]:14646", 14646)]
+    [InlineData("localhost", null)]
+    public async Task Address_HasThePortOfTheHostHeader_IfItHasOne(string host, int? port)
+    {
+        var authority = $"a.localhost:{port ?? Server.Port}";
+
+        var made = await SendOkAsync(host, "POST", "/_emulator/clusters/a");
+        var listed = await SendOkAsync(host, "GET", "/_emulator/clusters");
+
+        Assert.Equal($$"""{"Name":"a","Host":"{{authority}}","Address":"http://{{authority}}"}""", made.GetRawText());
+        Assert.Equal(made.GetRawText(), listed.GetProperty("Clusters")[0].GetRawText());
+    }
+
+    [Fact]
+    public async Task Address_HasTheServersPort_IfThatOfTheHostHeaderIsTooLarge()
+    {
+        await MakeAsync("a");
+        using var connection = new RawHttp(Server.Port);
+
+        connection.SendText("GET /_emulator/clusters HTTP/1.1\r\nHost: localhost:70000\r\n\r\n");
+
+        Assert.Contains($"http://a.localhost:{Server.Port}", connection.Receive("GET").Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Clusters_KnowNothingOfEachOther()
     {

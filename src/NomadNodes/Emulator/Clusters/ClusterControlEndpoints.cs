@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -17,8 +18,8 @@ internal static class ClusterControlEndpoints
         clusters.MapDelete("/{name}", RemoveAsync).Describe(() => ClusterDocs.Remove);
     }
 
-    private static ControlResult<ClusterList> List(IClusterDirectory clusters) =>
-        new ClusterList(clusters.Names.Select(name => ViewOf(name, clusters)));
+    private static ControlResult<ClusterList> List(HttpRequest http, IClusterDirectory clusters) =>
+        new ClusterList(clusters.Names.Select(name => ViewOf(name, http, clusters)));
 
     private static async Task<ControlResult<ClusterView>> AddAsync(
         HostLabel label, ControlBody body, HttpRequest http, IClusterDirectory clusters, ResetSeeds seeds)
@@ -36,7 +37,8 @@ internal static class ClusterControlEndpoints
 
         try
         {
-            return (await clusters.AddAsync(label.Value, request.ToOptions(), HostOf(http))).ToResult(_ => ViewOf(label.Value, clusters));
+            var added = await clusters.AddAsync(label.Value, request.ToOptions(), HostOf(http));
+            return added.ToResult(_ => ViewOf(label.Value, http, clusters));
         }
         catch (SettingsException invalid)
         {
@@ -48,9 +50,15 @@ internal static class ClusterControlEndpoints
     private static async Task<ControlResult<RemovedCluster>> RemoveAsync(HostLabel label, ClusterName own, IClusterDirectory clusters) =>
         await clusters.RemoveAsync(label.Value, own) is { } error ? error : new RemovedCluster(label.Value);
 
-    private static ClusterView ViewOf(string name, IClusterDirectory clusters)
+    private static ClusterView ViewOf(string name, HttpRequest request, IClusterDirectory clusters)
     {
         var byName = clusters.AddressOf(name);
+        // A container can publish the server's port under another number. A request to a cluster's own port says nothing about that.
+        if (request.HttpContext.Connection.LocalPort == byName.Port && request.Host.Port is > 0 and <= IPEndPoint.MaxPort and var published)
+        {
+            byName = new UriBuilder(byName) { Port = published }.Uri;
+        }
+
         return new ClusterView(name, byName.Authority, (clusters.PortAddressOf(name) ?? byName).ToString().TrimEnd('/'));
     }
 

@@ -34,6 +34,7 @@ internal static class ClusterDocs
             * The body has the fields of a reset, a `Port`, and a `Clock` whose `Now` is the start time of a manual clock. A reset of the
               cluster returns to these values.
             * If the `Port` is in use, the call returns 409. Without a `Port`, the `Address` is `http://` followed by the `Host`.
+            * The `Host` has the port at which you have reached the server, such as the published port of a container.
             * The header takes precedence over the host name, and a request that names an unknown cluster gets 404. The host name works with
               or without a port. Every other host name selects the default cluster, including the names in `Control:Hosts`.
             * In the log, the `debug` lines of a cluster begin with its name.
