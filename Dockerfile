@@ -19,12 +19,13 @@ RUN dotnet restore src/NomadNodes.Agent -a $TARGETARCH
 # .dockerignore selects the files.
 COPY . .
 
-# The image's user must be able to read the files, whatever the umask of the clone is.
+# Any user must be able to read the files, whatever the umask of the clone is, and to write to a new volume.
 FROM source AS build
 ARG TARGETARCH
 RUN dotnet publish src/NomadNodes.Agent -c Release -a $TARGETARCH --no-restore -o image/app \
     && mkdir image/data image/seeds \
-    && chmod -R a+rX,go-w image
+    && chmod -R a+rX,go-w image \
+    && chmod a+w image/data
 
 # This stage reuses what the one before it has compiled.
 FROM build AS single-file
@@ -39,9 +40,8 @@ COPY --from=single-file /source/file/nomadnodes /nomadnodes
 # This image has no shell, so the program checks its own health, and the folders come from the build stage.
 # Only the variant "extra" has the time zones, which periodic jobs need.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
-COPY --from=build /source/image/app /app
-COPY --from=build --chown=1654:1654 /source/image/data /data
-COPY --from=build /source/image/seeds /seeds
+# COPY keeps the permissions of /data only if it copies the folder above it.
+COPY --from=build /source/image /
 ENV NOMADNODES_Http__Address=0.0.0.0
 ENV NOMADNODES_Http__Port=4646
 ENV NOMADNODES_Data__Directory=/data

@@ -1,4 +1,4 @@
-# docker compose up --build: a server at http://localhost:4646 with the demo fleet, its data in a volume.
+# docker compose up --build: a server at http://localhost:4646 with the demo cluster, its data in a volume.
 # SEED=empty docker compose up --build starts with nothing, SEED=two-pools with samples/seeds/two-pools.json. A seed counts for new data only; POST /_emulator/reset goes back to it.
 services:
   nomadnodes:

@@ -53,7 +53,7 @@ for instruction in "${instructions[@]}"; do
             env -C "$folder" -u CI -u StrictBuild "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 ||
                 fail "$instruction"
             ;;
-        "file COPY --from=single-file "* | "image COPY --from=build "*) cp -a "$scratch/build${words[-2]}" "$scratch/$stage${words[-1]}" ;;
+        "file COPY --from=single-file "* | "image COPY --from=build "*) cp -aT "$scratch/build${words[-2]}" "$scratch/$stage${words[-1]}" ;;
         "image "@(USER|WORKDIR|VOLUME|EXPOSE|HEALTHCHECK|ENTRYPOINT)" "*) ;;
         *) fail "this script cannot follow: $instruction" ;;
     esac
@@ -71,12 +71,13 @@ env -i PATH=/usr/bin:/bin HOME="$scratch" "$scratch/file/nomadnodes" exec --Data
 cmp THIRD-PARTY-NOTICES.txt "$scratch/image/app/THIRD-PARTY-NOTICES.txt" || fail "the image does not have the third-party notices"
 [[ $("$scratch/image/app/nomadnodes" --version) == *"NomadNodes v"+([^+]) ]] || fail "a build without Git does not print the plain version"
 
+[ "$(stat -c %a "$scratch/image/data")" = 777 ] || fail "not every user can write to a new volume"
+
 as_user=()
 user=$(id -u)
 if [ "$user" -eq 0 ]; then
     as_user=(setpriv --reuid="$nobody" --regid="$nobody" --clear-groups --no-new-privs)
     user=$nobody
-    chown "$nobody:$nobody" "$scratch/image/data"
 fi
 
 # The image's own environment, but for the folders that only the image has, and a free port.
