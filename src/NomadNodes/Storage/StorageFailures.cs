@@ -11,13 +11,15 @@ internal static class StorageFailures
     private const int SharedMemoryLockFailed = raw.SQLITE_IOERR | (20 << 8);
     private const int SharedMemoryMapFailed = raw.SQLITE_IOERR | (21 << 8);
 
+    private const int UnixDiskFull = 28;
+    private const int WindowsDiskFull = unchecked((int)0x80070070);
+
     /// <summary>Only the write-ahead log is not in its place. A real server does not have this text.</summary>
     internal static ApiError LogMoved { get; } =
         new(500, "the write was not saved: the write-ahead log of the server's database was deleted or moved; restart the server");
 
     internal static StorageException NoDirectory(string directory, Exception cause) => new(
-        $"The data directory '{directory}' cannot be created: {cause.Message} Set Data:Directory to a place that the server may write to.",
-        cause);
+        $"The data directory '{directory}' cannot be created: {cause.Message.TrimEnd('.')}. {AdviceFor(cause)}.", cause);
 
     internal static StorageException OtherProvider(string directory, Version core, Version provider) => new(
         $"The data directory '{directory}' cannot be used: Microsoft.EntityFrameworkCore has version {core.ToString(3)} here, "
@@ -39,8 +41,7 @@ internal static class StorageFailures
         cause);
 
     internal static StorageException CannotWrite(string directory, Exception cause) => new(
-        $"The data directory '{directory}' cannot be written: {cause.Message} " +
-        "Make room or give the server's user the right to write there, then start it again; nothing was changed.",
+        $"The data directory '{directory}' cannot be written: {cause.Message.TrimEnd('.')}. {AdviceFor(cause)}; nothing was changed.",
         cause);
 
     internal static StorageException DirectoryInUse(string directory, int? processId, Exception cause) => new(
@@ -73,7 +74,7 @@ internal static class StorageFailures
 
     internal static StorageException ReadOnly(string file, string why, Exception? cause = null) => new(
         $"The database '{file}' cannot be written: {why}. " +
-        "Give the server's user the right to write the file and its directory; nothing was changed.",
+        $"Give {ServerUser.Text} the right to write the file and its directory; nothing was changed.",
         cause);
 
     internal static StorageException NoWriteAheadLog(string file, string mode) => new(
@@ -146,6 +147,13 @@ internal static class StorageFailures
             _ => new($"SQLite failed on '{file}': {why}. Nothing of this was stored.", cause),
         };
     }
+
+    private static string AdviceFor(Exception cause) => cause switch
+    {
+        UnauthorizedAccessException => $"Set Data:Directory to another place, or give {ServerUser.Text} the right to write there",
+        IOException { HResult: UnixDiskFull or WindowsDiskFull } => "Make room on the disk, then start the server again",
+        _ => $"Set Data:Directory to a place that {ServerUser.Text} may write to",
+    };
 
     /// <summary>SQLite would write the log into any database that gets this name.</summary>
     private static string LogBelongsTo(string file) =>

@@ -26,7 +26,7 @@ public sealed class ReadOnlyTests : IDisposable
     {
         Allow(directory: Read | Enter, files: Read);
 
-        AssertRejected($"The data directory '{_directory.Path}' cannot be written", "give the server's user the right to write there");
+        AssertRejected($"The data directory '{_directory.Path}' cannot be written", $"give {ServerUser.Text} the right to write there");
     }
 
     [SystemFact(Needs.FileModes)]
@@ -35,7 +35,7 @@ public sealed class ReadOnlyTests : IDisposable
         Allow(directory: Read | Write | Enter, files: Read | Write);
         File.SetUnixFileMode(_directory.Database, Read);
 
-        AssertRejected($"The database '{_directory.Database}' cannot be written", "right to write the file and its directory");
+        AssertRejected($"The database '{_directory.Database}' cannot be written", $"Give {ServerUser.Text} the right to write the file");
     }
 
     public void Dispose()

@@ -1,5 +1,6 @@
 using Microsoft.Data.Sqlite;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -29,4 +30,25 @@ public sealed class StorageFailuresTests
         "Set Data:Directory to a folder on a local disk",
         StorageFailures.Sqlite("/data/x.db", new SqliteException("disk I/O error", 10, extendedCode)).Message,
         StringComparison.Ordinal);
+
+    [Fact]
+    public void ReadOnlyDisk_IsNotTakenForAFullOne() => Assert.Equal(
+        "The data directory '/data' cannot be written: Read-only file system : '/data/lock'. "
+            + $"Set Data:Directory to a place that {ServerUser.Text} may write to; nothing was changed.",
+        StorageFailures.CannotWrite("/data", new IOException("Read-only file system : '/data/lock'", 30)).Message);
+
+    [SystemFact(Needs.ProcFiles)]
+    public void ForbiddenDirectory_NamesTheIdOfTheUser()
+    {
+        // The line has the real ID, and then the effective one.
+        var id = File.ReadLines("/proc/self/status").Single(line => line.StartsWith("Uid:", StringComparison.Ordinal)).Split('\t')[2];
+        var denied = new UnauthorizedAccessException("Access is denied.");
+
+        Assert.All(
+            [StorageFailures.CannotWrite("/data", denied), StorageFailures.NoDirectory("/data", denied)],
+            error => Assert.Contains(
+                $"is denied. Set Data:Directory to another place, or give the server's user (ID {id}) the right to write there",
+                error.Message,
+                StringComparison.Ordinal));
+    }
 }
