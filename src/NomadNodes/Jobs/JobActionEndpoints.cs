@@ -30,7 +30,7 @@ internal static class JobActionEndpoints
         }
 
         return Response.Written(
-            await jobs.EvaluateAsync(request.Namespace, body.JobID, body.ForceReschedule),
+            await jobs.EvaluateAsync(request.Namespace, body.JobID, body.EvalOptions.ForceReschedule),
             static response => response.Index);
     }
 

@@ -85,20 +85,26 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
 /// <summary>The body of PUT /v1/job/:id/evaluate.</summary>
 internal sealed class JobEvaluateRequest
 {
-    private static readonly GoObject<JobEvaluateRequest> Options = new GoObject<JobEvaluateRequest>("structs.EvalOptions")
-        .Bool("ForceReschedule", (r, v) => r.ForceReschedule = v);
-
     public static readonly GoObject<JobEvaluateRequest> Form = new GoObject<JobEvaluateRequest>("structs.JobEvaluateRequest")
         .String("JobID", (r, v) => r.JobID = v)
-        .Member("EvalOptions", Options, r => r, static (_, _) => { })
+        .Member("EvalOptions", EvalOptions.Form, r => r.EvalOptions, static (_, _) => { })
         .Embed("WriteRequest", JobWriteRequest.Form, r => r.WriteRequest);
 
     public string JobID { get; set; } = "";
 
-    /// <summary>Gets whether failed allocations are replaced at once, regardless of their reschedule policy.</summary>
-    public bool ForceReschedule { get; private set; }
+    public EvalOptions EvalOptions { get; } = new();
 
     public JobWriteRequest WriteRequest { get; } = new();
+}
+
+/// <summary>The options of a <see cref="JobEvaluateRequest"/>.</summary>
+internal sealed class EvalOptions
+{
+    public static readonly GoObject<EvalOptions> Form = new GoObject<EvalOptions>("structs.EvalOptions")
+        .Bool("ForceReschedule", (r, v) => r.ForceReschedule = v);
+
+    /// <summary>Gets whether failed allocations are replaced at once, regardless of their reschedule policy.</summary>
+    public bool ForceReschedule { get; private set; }
 }
 
 /// <summary>The body of PUT /v1/job/:id/stable.</summary>

@@ -121,7 +121,23 @@ public sealed class ApiDocumentTests
                 body.TryGetProperty("example", out var example) ? schema.Validate(example, body.GetProperty("schema")) : []));
     }
 
+    // A generated client can send only the members that the schema has.
+    [Fact]
+    public void ExampleOfARequest_HasOnlyDescribedMembers()
+    {
+        var schema = new SchemaCheck(Document) { RejectsOtherMembers = true };
+        var bodies = Operations()
+            .SelectMany(operation => operation.TryGetProperty("requestBody", out var request) ? [request] : Array.Empty<JsonElement>())
+            .Select(request => request.GetProperty("content").GetProperty("application/json"))
+            .Where(body => body.TryGetProperty("example", out _))
+            .ToList();
+
+        Assert.NotEmpty(bodies);
+        Assert.Empty(bodies.SelectMany(body => schema.Validate(body.GetProperty("example"), body.GetProperty("schema"))));
+    }
+
     [Theory]
+    [InlineData("JobEvaluateRequest", "EvalOptions", """{"$ref":"#/components/schemas/EvalOptions"}""")]
     [InlineData("Node", "Meta", """{"type":["null","object"],"additionalProperties":{"type":"string"}}""")]
     [InlineData("Node", "CreateIndex", """{"type":"integer","format":"int64"}""")]
     [InlineData("Node", "Drain", """{"type":"boolean"}""")]

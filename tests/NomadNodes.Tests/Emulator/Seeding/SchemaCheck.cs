@@ -7,7 +7,11 @@ namespace NomadNodes.Tests.Emulator;
 /// </summary>
 internal sealed class SchemaCheck(JsonElement schema)
 {
-    private static readonly HashSet<string> Silent = ["$schema", "$comment", "$defs", "title", "description", "properties", "format"];
+    private static readonly HashSet<string> Silent = ["$schema", "$comment", "$defs", "title", "description", "format"];
+    private static readonly JsonElement False = JsonSerializer.SerializeToElement(false);
+
+    /// <summary>Gets whether an object with <c>properties</c> may have only those, unless it has <c>additionalProperties</c>.</summary>
+    public bool RejectsOtherMembers { get; init; }
 
     /// <summary>Gets the positions at which the document does not match the schema.</summary>
     public IReadOnlyList<string> Validate(JsonElement document) => Validate(document, schema);
@@ -37,7 +41,10 @@ internal sealed class SchemaCheck(JsonElement schema)
                 ? value.EnumerateArray().SelectMany((one, i) => Check(one, rule, $"{place}[{i}]"))
                 : [],
             "additionalProperties" => CheckOthers(value, rule, rules, place),
-            _ when Silent.Contains(keyword) => keyword == "properties" ? CheckMembers(value, rule, place) : [],
+            "properties" when RejectsOtherMembers && !rules.TryGetProperty("additionalProperties", out _) =>
+                CheckMembers(value, rule, place).Concat(CheckOthers(value, False, rules, place)),
+            "properties" => CheckMembers(value, rule, place),
+            _ when Silent.Contains(keyword) => [],
             _ => throw new InvalidOperationException($"{keyword} is not known here."),
         };
 
