@@ -49,7 +49,8 @@ internal sealed class ControlGuard(ServerSettings server) : IMiddleware
         var status = context.Response.StatusCode;
         if (status == StatusCodes.Status404NotFound)
         {
-            await SendAsync(context, status, "The control API does not have this endpoint. /swagger lists all endpoints.");
+            var suggestion = HistoryCheckPath.SuggestRule(context.Request.Path);
+            await SendAsync(context, status, $"The control API does not have this endpoint. /swagger lists all endpoints.{suggestion}");
         }
         else if (status == StatusCodes.Status405MethodNotAllowed)
         {

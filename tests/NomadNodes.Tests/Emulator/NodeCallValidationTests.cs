@@ -94,8 +94,18 @@ public sealed class NodeCallValidationTests(TestServer server) : IClassFixture<T
     [InlineData("/_emulator/node/")]
     [InlineData("/_emulator/node/x/nope")]
     [InlineData("/_emulator/reset/now")]
+    [InlineData("/_emulator/history/check")]
+    [InlineData("/_emulator/history/check/nope")]
     public async Task UnknownPath_Is404_AndSaysSo(string path) =>
         Assert.Equal(
             ["The control API does not have this endpoint. /swagger lists all endpoints."],
             await server.ErrorsAsync(HttpStatusCode.NotFound, "GET", path));
+
+    [Theory]
+    [InlineData("drained-at-mots?count=1", "drained-at-most")]
+    [InlineData("in_order/", "in-order")]
+    public async Task MisspelledHistoryRule_GetsASuggestion(string rule, string suggestion) =>
+        Assert.Equal(
+            [$"The control API does not have this endpoint. /swagger lists all endpoints. Did you mean {suggestion}?"],
+            await server.ErrorsAsync(HttpStatusCode.NotFound, "GET", $"/_emulator/history/check/{rule}"));
 }

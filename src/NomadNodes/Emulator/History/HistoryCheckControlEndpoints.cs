@@ -12,17 +12,17 @@ internal static class HistoryCheckControlEndpoints
 {
     public static void MapHistoryChecks(this RouteGroupBuilder control)
     {
-        Map("drained-at-most", DrainedAtMost).Describe(() => HistoryCheckDocs.DrainedAtMost);
-        Map("unavailable-at-most", UnavailableAtMost).Describe(() => HistoryCheckDocs.UnavailableAtMost);
-        Map("available-at-least", AvailableAtLeast).Describe(() => HistoryCheckDocs.AvailableAtLeast);
-        Map("run-at-least", RunAtLeast).Describe(() => HistoryCheckDocs.RunAtLeast);
-        Map("below-at-most", BelowAtMost).Describe(() => HistoryCheckDocs.BelowAtMost);
-        Map("drained-before-removal", DrainedBeforeRemoval).Describe(() => HistoryCheckDocs.DrainedBeforeRemoval);
-        Map("drained-without-force", DrainedWithoutForce).Describe(() => HistoryCheckDocs.DrainedWithoutForce);
-        Map("in-order", InOrder).Describe(() => HistoryCheckDocs.InOrder);
+        Map(HistoryCheckPath.DrainedAtMost, DrainedAtMost).Describe(() => HistoryCheckDocs.DrainedAtMost);
+        Map(HistoryCheckPath.UnavailableAtMost, UnavailableAtMost).Describe(() => HistoryCheckDocs.UnavailableAtMost);
+        Map(HistoryCheckPath.AvailableAtLeast, AvailableAtLeast).Describe(() => HistoryCheckDocs.AvailableAtLeast);
+        Map(HistoryCheckPath.RunAtLeast, RunAtLeast).Describe(() => HistoryCheckDocs.RunAtLeast);
+        Map(HistoryCheckPath.BelowAtMost, BelowAtMost).Describe(() => HistoryCheckDocs.BelowAtMost);
+        Map(HistoryCheckPath.DrainedBeforeRemoval, DrainedBeforeRemoval).Describe(() => HistoryCheckDocs.DrainedBeforeRemoval);
+        Map(HistoryCheckPath.DrainedWithoutForce, DrainedWithoutForce).Describe(() => HistoryCheckDocs.DrainedWithoutForce);
+        Map(HistoryCheckPath.InOrder, InOrder).Describe(() => HistoryCheckDocs.InOrder);
 
         RouteHandlerBuilder Map(string name, Func<ControlQuery, Rule> read) => control.MapGet(
-            $"/history/check/{name}",
+            $"{HistoryCheckPath.Prefix}/{name}",
             (HttpRequest request, RunHistory history, StateStore store, FailedParts failed, CheckResponses checks) =>
                 Check(read, request, history, store, failed, checks));
     }
