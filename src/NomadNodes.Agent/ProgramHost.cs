@@ -15,8 +15,19 @@ internal static class ProgramHost
 
     /// <param name="logsToErrors">Whether the log goes to standard error in place of standard output.</param>
     /// <param name="onRequest">Is called for each request to the server's port, or null.</param>
-    public static Task<ServerApp> StartAsync(ServerOptions server, bool logsToErrors, Action? onRequest = null) =>
-        ServerApp.HostAsync(server, options => Task.FromResult(Build(options, logsToErrors, onRequest)));
+    public static async Task<ServerApp> StartAsync(ServerOptions server, bool logsToErrors, Action? onRequest = null)
+    {
+        var app = await ServerApp.HostAsync(server, options => Task.FromResult(Build(options, logsToErrors, onRequest)));
+        // A shell does not expand the ~ in --Data:Directory=~/x, but it does in the command that removes the resulting folder.
+        if (server.Settings.Data.Directory is (['~'] or ['~', '/' or '\\', ..]) and var directory)
+        {
+            await Console.Error.WriteEscapedLineAsync(
+                $"Note: The data directory is '{Path.GetFullPath(directory)}', because the server does not replace ~ with your home "
+                + "folder. Write $HOME instead. To delete this directory, use its full path.");
+        }
+
+        return app;
+    }
 
     /// <summary>
     /// Removes the arguments that a test host, such as WebApplicationFactory, adds: its own keys, and an empty value for each section.

@@ -77,7 +77,8 @@ internal static class ProgramTexts
     {
         var advice = Suggestion.Nearest(command, Commands) is { } nearest
             ? $"Did you mean nomadnodes {nearest}?"
-            : "This program is a server. To send requests to it, use the commands of HashiCorp's nomad program.";
+            : "This program is a server. To start it, run nomadnodes without a command. "
+                + "To send requests to it, use the commands of HashiCorp's nomad program.";
         Console.Error.WriteLine($"The command '{PrintableText.Escape(Credentials.HideIn(command))}' does not exist. {advice}");
         Console.Out.Write(Usage);
         return NoSuchCommand;

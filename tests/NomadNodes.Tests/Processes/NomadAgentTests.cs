@@ -176,6 +176,7 @@ public sealed class NomadAgentTests : IDisposable
     [InlineData("--version", 0, "Nomad v2.0.6-dev\nNomadNodes v", "")]
     [InlineData("-v", 0, "Nomad v2.0.6-dev\n", "")]
     [InlineData("node status", 127, "NomadNodes ", "The command 'node' does not exist. ")]
+    [InlineData("serve", 127, "NomadNodes ", "The command 'serve' does not exist. This program is a server. To start it, run nomadnodes ")]
     [InlineData("http://me:hunter@127.0.0.1:1", 127, "NomadNodes ", "The command '***@127.0.0.1:1' does not exist. ")]
     [InlineData("-help", 0, "NomadNodes ", "")]
     [InlineData("agent -help", 0, "Usage: nomadnodes agent ", "")]

@@ -41,6 +41,19 @@ public sealed class StartTests : IDisposable
         Assert.Empty(Directory.EnumerateFileSystemEntries(_directory.Path));
     }
 
+    [Fact]
+    public async Task DirectoryWithATilde_IsUsed_AndGetsANoteWithItsFullPath()
+    {
+        using var agent = await AgentProcess.StartAsync(_directory, "--Data:Directory=~/x");
+
+        var (code, _, errors) = await agent.StopAsync();
+
+        Assert.Equal(0, code);
+        Assert.StartsWith("Note: The data directory is '", errors, StringComparison.Ordinal);
+        Assert.Contains(Path.Combine(Path.GetFileName(_directory.Path), "~", "x"), errors, StringComparison.Ordinal);
+        Assert.True(File.Exists(Path.Combine(_directory.Path, "~", "x", "nomadnodes.db")));
+    }
+
     [SystemFact(Needs.ProcFiles)]
     public async Task EntityFramework_IsLoaded_OnlyForADataDirectory()
     {
