@@ -26,6 +26,9 @@ build/tools.sh node npm || fail "the clients are npm packages: they need Node.js
 server=$!
 wait_for_server "$server" 30 test -s "$scratch/ready"
 
+echo "clients: swagger-parser"
+node tests/clients/documents.js "$(cat "$scratch/ready")" || fail "an API document is not valid"
+
 for client in nomad-client mcp-nomad; do
     echo "clients: $client"
     node "tests/clients/$client.js" "$(cat "$scratch/ready")" || fail "$client was not served as it should be"

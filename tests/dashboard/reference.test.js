@@ -159,6 +159,16 @@ test("a link of Swagger opens the manual, also on the own port of a cluster", as
   }
 });
 
+test("Swagger shows the errors of the endpoint, and fits a phone", async () => {
+  const phone = await page.context().browser().newPage({ viewport: { width: 390, height: 800 }, isMobile: true });
+  await phone.goto(`${server.address}/swagger/index.html#/Node%20pools/deleteNodePoolById`);
+  const operation = phone.locator('.opblock[id$="-deleteNodePoolById"]');
+  assert.match(await operation.locator('.response[data-code="500"]').innerText({ timeout: 60_000 }), /has nodes/);
+  assert.doesNotMatch(await operation.innerText(), /node not found/);
+  assert.equal(await phone.locator("html").evaluate(html => html.scrollWidth), 390);
+  await phone.close();
+});
+
 test("the manual has tables, pictures, and links to pages and headings", async () => {
   const content = page.getByRole("main");
   const pages = page.getByRole("navigation", { name: "Pages" });

@@ -69,6 +69,22 @@ public sealed class SwaggerDocumentTests
 
         Assert.Equal(OpenApiSpecVersion.OpenApi3_0, read.SpecificationVersion);
         Assert.Empty(read.Errors);
+        // This reader accepts the type null of 3.1.
+        Assert.DoesNotContain("\"type\":\"null\"", PageOperation.Document.GetRawText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Error_HasItsOwnDescription_AndNotTheSharedExample()
+    {
+        var paths = PageOperation.Document.GetProperty("paths");
+        var error = paths.GetProperty("/v1/node/pool/{id}").GetProperty("delete").GetProperty("responses").GetProperty("500");
+        var responses = paths.EnumerateObject()
+            .SelectMany(path => path.Value.EnumerateObject())
+            .SelectMany(operation => operation.Value.GetProperty("responses").EnumerateObject());
+
+        Assert.Contains("has nodes", error.GetProperty("description").GetString(), StringComparison.Ordinal);
+        Assert.Equal("""{"text/plain":{"schema":{"type":"string"}}}""", error.GetProperty("content").GetRawText());
+        Assert.DoesNotContain(responses, one => one.Value.TryGetProperty("$ref", out _) && one.Value.TryGetProperty("description", out _));
     }
 
     [Theory]

@@ -12,7 +12,7 @@ internal static class CommonDocs
         Shared("Region", ParameterDoc.Text("region", "The region of the request. Only the server's own region is known.", "global"));
 
     private static readonly ParameterDoc Pretty =
-        Shared("Pretty", ParameterDoc.Switch("pretty", "Indent the response. Every value except 0 is true, also false.", "true"));
+        Shared("Pretty", ParameterDoc.Switch("pretty", "Any value except 0 indents the response, even `false`.", "true"));
 
     private static readonly IReadOnlyList<ParameterDoc> Read =
     [

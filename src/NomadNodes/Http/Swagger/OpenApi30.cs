@@ -3,8 +3,9 @@ using System.Text.Json.Nodes;
 namespace NomadNodes.Http;
 
 /// <summary>
-/// Converts the API document from OpenAPI 3.1 to 3.0. With 3.1, Swagger UI processes the whole document whenever a user opens an
-/// operation, which takes seconds. The document differs from 3.0 only in how it states types.
+/// Converts the API document from OpenAPI 3.1 to 3.0, which states types differently and ignores a description beside a reference.
+/// With 3.1, Swagger UI processes the whole document whenever a user opens an operation, which takes seconds. This class is needed until
+/// https://github.com/swagger-api/swagger-ui/issues/10748 is fixed.
 /// </summary>
 internal static class OpenApi30
 {
@@ -12,7 +13,34 @@ internal static class OpenApi30
     {
         // The oldest Swagger UI that the library supports rejects 3.0.4.
         document["openapi"] = "3.0.3";
+        var operations = document["paths"]!.AsObject().SelectMany(path => path.Value!.AsObject());
+        foreach (var (_, operation) in operations)
+        {
+            InlineDescribedReferences(operation!["responses"]!.AsObject(), document["components"]!["responses"]!);
+        }
+
         ConvertTypes(document);
+    }
+
+    private static void InlineDescribedReferences(JsonObject responses, JsonNode shared)
+    {
+        foreach (var (status, response) in responses.ToList())
+        {
+            if ((string?)response!["$ref"] is not { } reference || (string?)response["description"] is not { } description)
+            {
+                continue;
+            }
+
+            var inlined = shared[reference.Split('/')[^1]]!.DeepClone();
+            inlined["description"] = description;
+            // The shared example is the text of another error.
+            foreach (var (_, content) in inlined["content"]?.AsObject() ?? [])
+            {
+                content!.AsObject().Remove("example");
+            }
+
+            responses[status] = inlined;
+        }
     }
 
     private static void ConvertTypes(JsonNode? node)
@@ -48,6 +76,11 @@ internal static class OpenApi30
             {
                 schema["oneOf"] = new JsonArray([.. types.Select(type => new JsonObject { ["type"] = type!.DeepClone() })]);
             }
+        }
+        else if (schema["oneOf"] is JsonArray and [{ } first, _] && IsNull(first["not"]?["type"]))
+        {
+            // "Not null, or null" is any value.
+            schema.Remove("oneOf");
         }
         else if (schema["oneOf"] is JsonArray choices)
         {

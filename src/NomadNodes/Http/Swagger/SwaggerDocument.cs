@@ -14,7 +14,7 @@ internal static class SwaggerDocument
         The examples work on the demo cluster, and `POST /_emulator/reset` restores it.
         If an example needs an object that the cluster lacks, the page offers to create it.
 
-        [Dashboard](/_emulator/ui/) · [Manual](/_emulator/docs) · [OpenAPI document]({OpenApiSetup.Document}) for generating clients
+        [Dashboard](/_emulator/ui/) · [Docs](/_emulator/docs) · [OpenAPI document]({OpenApiSetup.Document}) for generating clients
         """;
 
     private static readonly Lazy<byte[]> Created = new(Create);

@@ -34,6 +34,7 @@ internal static class SwaggerPage
             page.EnableDeepLinking();
             // Highlighting a large response, such as the exported state, takes seconds.
             page.ConfigObject.AdditionalItems["syntaxHighlight"] = false;
+            page.HeadContent = """<meta name="viewport" content="width=device-width, initial-scale=1">""";
             page.InjectStylesheet(Style);
             // Without the origin, Chromium can load the script from another port whose Swagger page it has shown before.
             page.UseRequestInterceptor(
