@@ -13,7 +13,7 @@ withPage("the server's address leads to the dashboard, which updates by itself",
   await server.send("POST", "/_emulator/nodes/scale", { Count: 40, Template: { NodePool: "gpu" } });
 
   await page.getByRole("button", { name: /^gpu 4\d/ }).waitFor();
-  for (const name of ["Manual", "Swagger"]) {
+  for (const name of ["Docs", "Swagger"]) {
     const path = await page.getByRole("banner").getByRole("link", { name }).getAttribute("href");
     assert.equal((await fetch(server.address + path)).status, 200);
   }

@@ -181,6 +181,7 @@ internal sealed record FeedJob(
 /// <summary>A request of the journal, without headers and body: GET /_emulator/requests has them.</summary>
 /// <param name="Sequence">The number of the request.</param>
 /// <param name="Time">The time of its arrival.</param>
+/// <param name="ClusterTime">The time of its arrival on the cluster's clock.</param>
 /// <param name="Method">The method.</param>
 /// <param name="Target">The path and the query.</param>
 /// <param name="Status">Null until the response begins; 0 if there was none.</param>
@@ -191,6 +192,7 @@ internal sealed record FeedJob(
 internal sealed record FeedRequest(
     long Sequence,
     DateTimeOffset Time,
+    DateTimeOffset ClusterTime,
     string Method,
     string Target,
     int? Status,

@@ -41,6 +41,7 @@ internal sealed class RequestFeed(RequestJournal journal)
         return new FeedRequest(
             entry.Sequence,
             journal.TimeOf(request),
+            entry.ClusterTime,
             request.Method,
             request.Target,
             entry.Status,

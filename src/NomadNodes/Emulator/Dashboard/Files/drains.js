@@ -53,7 +53,7 @@ customElements.define("nn-drains", class extends HTMLElement {
         <div class="toolbar"><h2>${plural(model.drains.length, "node")} draining</h2>
           <button class="primary" data-do="advance" title="Advance the clock from event to event" ${this.#isAdvancing && html`disabled`}>${this.#isAdvancing ? "Advancing…" : "Advance until done"}</button>
           <button data-do="stop-all">Stop all…</button></div>
-        <table class="card drains"><thead><tr><th>Node</th><th class="wide">Moved allocations</th><th></th><th>Time left</th><th></th></tr></thead>
+        <table class="card drains"><thead><tr><th>Node</th><th class="wide">Moved allocations</th><th>Progress</th><th>Time left</th><td></td></tr></thead>
           <tbody>${model.drains.slice(0, mostRows).map(row)}</tbody></table>
         ${model.drains.length > mostRows && html`<p class="hint">${plural(model.drains.length - mostRows, "more node")} not shown.</p>`}`);
   }

@@ -198,10 +198,10 @@ customElements.define("nn-fleet", class extends HTMLElement {
 
   #showList() {
     render(this.#part(".list"), html`
-      <table class="card"><thead><tr><th aria-label="Select"></th><th class="wide">Name</th><th>Pool</th><th>Datacenter</th><th>Class</th><th>State</th><th class="number">Allocations</th><th>Load</th></tr></thead>
+      <table class="card"><thead><tr><td></td><th class="wide">Name</th><th>ID</th><th>Pool</th><th>Datacenter</th><th>Class</th><th>State</th><th class="number">Allocations</th><th>Load</th></tr></thead>
       <tbody>${this.#shown.slice(0, this.#rows).map(node => html`
         <tr data-key="${node.ID}"><td><input type="checkbox" value="${node.ID}" aria-label="Select ${node.Name}" ${this.#selected.has(node.ID) && html`checked`}></td>
-        <td class="wide"><button class="link" data-node="${node.ID}">${node.Name}</button></td><td>${node.NodePool}</td><td>${node.Datacenter}</td><td>${node.NodeClass}</td>
+        <td class="wide"><button class="link" data-node="${node.ID}">${node.Name}</button></td><td><code>${node.ID.slice(0, 8)}</code></td><td>${node.NodePool}</td><td>${node.Datacenter}</td><td>${node.NodeClass}</td>
         <td><i class="dot ${node.State} ${node.Off && "off"}"></i>${stateOf(node)}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
       ${this.#shown.length > this.#rows && html`<button data-do="more" data-key="more">Show more (${plural(this.#shown.length - this.#rows, "node")} left)</button>`}`);
   }

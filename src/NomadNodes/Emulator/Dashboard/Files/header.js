@@ -14,12 +14,13 @@ customElements.define("nn-header", class extends HTMLElement {
   #running = "real";
 
   connectedCallback() {
-    this.innerHTML = `<header><h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1>
+    this.innerHTML = `<header><a class="skip" href="#fleet">Skip to the nodes</a>
+      <h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1>
       <div class="summary"><span class="cluster"></span><output class="counts" aria-label="Nodes by state"></output>
         <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
         <output class="warnings"></output></div>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div>
-      <span class="help"><a href="/_emulator/docs" target="_blank">Manual</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
+      <span class="help"><a href="/_emulator/docs" target="_blank">Docs</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
     if (cluster) this.#part("a[href^='/swagger']").setAttribute("href", `/swagger/index.html?cluster=${encodeURIComponent(cluster)}`);
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
@@ -77,9 +78,9 @@ customElements.define("nn-header", class extends HTMLElement {
     const next = clock.Next ? (Date.parse(clock.Next) - Date.parse(clock.Now)) / 1000 : null;
     render(this.#part(".clock"), html`
       <span><time></time><small>UTC</small> ${isStill ? html`<em>stands still</em>` : clock.Mode === "scaled" && html`<em>× ${clock.Scale}</em>`}</span>
-      <span class="joined"><button value="${isStill ? "run" : "pause"}" title="${isStill ? "Let the clock run" : "Stop the clock"}">${isStill ? "Run" : "Pause"}</button><button
-        value="1m" title="Advance the clock by one minute">+1m</button><button value="1h" title="Advance the clock by one hour">+1h</button>${next !== null && html`<button
-        value="next" title="Advance the clock to the next event">Next${next > 0 && `: ${durationText(next)}`}</button>`}</span>`);
+      <span class="joined"><button value="next" title="Advance the clock to the next event" ${next === null && html`hidden`}>Next${next !== null && next > 0 && `: ${durationText(next)}`}</button><button
+        value="${isStill ? "run" : "pause"}" title="${isStill ? "Let the clock run" : "Stop the clock"}">${isStill ? "Run" : "Pause"}</button><button
+        value="1m" title="Advance the clock by one minute">+1m</button><button value="1h" title="Advance the clock by one hour">+1h</button></span>`);
     this.#tick();
   }
 

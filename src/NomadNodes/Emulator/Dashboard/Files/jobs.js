@@ -93,7 +93,7 @@ customElements.define("nn-jobs", class extends HTMLElement {
     const jobs = [...model.jobs.values()].filter(fits).sort((a, b) => jobKey(a) < jobKey(b) ? -1 : 1);
     render(/** @type {Element} */ (this.querySelector(".rows")), jobs.length === 0
       ? html`<div class="empty">${words.length > 0 ? html`<b>No job matches</b>` : html`<b>No jobs</b><p>Register one to see where its allocations go.</p>`}</div>`
-      : html`<table class="card"><thead><tr><th class="wide">Job</th><th>Namespace</th><th>Pool</th><th>Type</th><th>Status</th><th>Running</th><th class="number">Waiting</th><th class="number">Failed</th><th></th></tr></thead>
+      : html`<table class="card"><thead><tr><th class="wide">Job</th><th>Namespace</th><th>Pool</th><th>Type</th><th>Status</th><th>Running</th><th class="number">Waiting</th><th class="number">Failed</th><td></td></tr></thead>
         <tbody>${jobs.slice(0, mostRows).map(job => this.#row(job))}</tbody></table>
         ${jobs.length > mostRows && html`<p class="hint">${plural(jobs.length - mostRows, "more job")} not shown.</p>`}`);
   }

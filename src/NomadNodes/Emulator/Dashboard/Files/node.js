@@ -85,7 +85,7 @@ customElements.define("nn-node", class extends HTMLElement {
       const [node, allocations, agent] = await Promise.all([json(`/v1/node/${id}`), json(`/v1/node/${id}/allocations`), json(`/_emulator/node/${id}`)]);
       if (id === this.#id) render(this, view(node, allocations, agent));
     } catch (error) {
-      if (id === this.#id) render(this, html`<header><h2>${model.nodes.get(id)?.Name ?? "No such node"}</h2><button data-do="close" data-key="close" aria-label="Close">×</button></header><p>${error instanceof Error && error.message}</p>`);
+      if (id === this.#id) render(this, html`<div class="title"><h2>${model.nodes.get(id)?.Name ?? "No such node"}</h2><button data-do="close" data-key="close" aria-label="Close">×</button></div><p>${error instanceof Error && error.message}</p>`);
     }
   }
 });
@@ -147,7 +147,7 @@ function view(node, allocations, agent) {
   const last = node.LastDrain;
   const isOff = model.nodes.get(node.ID)?.Off;
   return html`
-    <header><h2>${node.Name}</h2><button data-do="close" data-key="close" aria-label="Close" title="Close (Esc)">×</button></header>
+    <div class="title"><h2>${node.Name}</h2><button data-do="close" data-key="close" aria-label="Close" title="Close (Esc)">×</button></div>
     <p><i class="dot ${node.DrainStrategy ? "draining" : node.Status === "ready" && !isEligible ? "ineligible" : node.Status} ${isOff && "off"}"></i>${isOff && html`<b>machine off</b>, node `}${node.Status}, ${node.SchedulingEligibility}${node.DrainStrategy && ", draining"}</p>
     <dl>
       ${drain && html`<dt>${drain.Stuck ? "Stuck" : "Waits for"}</dt><dd class="${drain.Stuck && "failed"}">${drain.WaitsFor.map(reason => html`<div>${reason}</div>`)}</dd>`}

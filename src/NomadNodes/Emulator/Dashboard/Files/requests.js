@@ -5,7 +5,7 @@ import { get, set } from "./address.js";
 import { confirm, show } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { decoded, durationText, plural, targetText } from "./text.js";
+import { dateText, decoded, durationText, plural, targetText } from "./text.js";
 
 /** @typedef {import("./feed.js").Request} Request */
 
@@ -55,7 +55,7 @@ customElements.define("nn-requests", class extends HTMLElement {
         <ul>${unknown.map(([path, count]) => html`<li><code>${path}</code> <small>${plural(count, "time")}</small></li>`)}</ul></section>`}`);
     render(/** @type {Element} */ (this.querySelector(".rows")), rows.length === 0
       ? html`<div class="empty">${words.length > 0 ? html`<b>No request matches</b>` : html`<b>No requests yet</b><p>Point a client at <code>${clientAddress}</code></p>`}</div>`
-      : html`<table class="card"><thead><tr><th class="number">#</th><th>Method</th><th class="wide">Path</th><th>Status</th><th class="number">Time</th><th></th></tr></thead><tbody>${rows.slice(0, mostRows).map(row)}</tbody></table>
+      : html`<table class="card"><thead><tr><th class="number">#</th><th>Arrived</th><th>Method</th><th class="wide">Path</th><th>Status</th><th class="number">Duration</th><td></td></tr></thead><tbody>${rows.slice(0, mostRows).map(row)}</tbody></table>
         ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "older request")} not shown.</p>`}`);
   }
 });
@@ -70,8 +70,9 @@ export const hasFailed = ({ Status }) => Status !== undefined && (Status >= 400 
 function row(entry) {
   const { Sequence, Method, Target, Status, Duration, Fault } = entry;
   const waited = (Date.now() - Date.parse(entry.Time)) / 1000;
+  const arrived = dateText(new Date(entry.ClusterTime));
   return html`<tr data-key="${Sequence}" class="${hasFailed(entry) && "error"}">
-    <td class="number hint">${Sequence}</td><td>${Method}</td>
+    <td class="number hint">${Sequence}</td><td class="hint" title="${arrived} UTC on the cluster's clock">${arrived.split(" ")[1]}</td><td>${Method}</td>
     <td class="wide"><button class="link" data-do="details" value="${Sequence}" title="Show headers and body">${targetText(Target)}</button>${Fault && html` <span class="badge">${Fault}</span>`}${entry.Condition && html` <span class="badge">${entry.Condition}</span>`}${entry.Error && html`<div class="hint">${entry.Error.slice(0, 200)}</div>`}</td>
     <td class="${hasFailed(entry) && "failed"}">${Status === 0 ? "none" : Status ?? html`<span class="hint">waiting</span>`}</td>
     <td class="number">${Duration === undefined ? html`<progress max="${longestWait}" value="${Math.round(waited)}" aria-label="Waits for its response"></progress> ${durationText(Math.round(waited))}` : durationText(Duration)}</td>
@@ -84,6 +85,7 @@ export async function showDetails(sequence) {
   const entry = Requests.find((/** @type {Request} */ other) => other.Sequence === sequence);
   if (!entry) return;
   show(`${entry.Method} ${entry.Path}`, html`
+    <p>Arrived at ${dateText(new Date(entry.ClusterTime))} UTC on the cluster's clock</p>
     <p>Status <b class="${hasFailed(entry) && "failed"}">${entry.Status ?? "none yet"}</b>${entry.Index !== null && html`, index ${entry.Index}`}${entry.Duration && html`, after ${entry.Duration}`}${entry.Fault && html`, by the rule <b>${entry.Fault}</b>`}</p>
     ${entry.Error && html`<pre class="failed">${entry.Error}</pre>`}
     ${entry.Query && html`<h3>Query</h3><dl>${entry.Query.split("&").map(parameter)}</dl>
