@@ -147,10 +147,10 @@ public sealed class RebootedWorkTests : MachineTest
     }
 
     [Theory]
-    [InlineData("nodes", false, "run failed")]
-    [InlineData("nodes", true, "run failed, run running")]
-    [InlineData("reboot", false, "run failed, run running")]
-    public async Task Start_EvaluatesTheJobsOfTheNode_UnlikeASecondRegistration(string call, bool isOff, string statuses)
+    [InlineData("nodes", false)]
+    [InlineData("nodes", true)]
+    [InlineData("reboot", false)]
+    public async Task Start_EvaluatesTheJobsOfTheNode(string call, bool isOff)
     {
         await RunAsync("system");
         await ActAsync("client", """{"Step": "set", "Job": "web", "ClientStatus": "failed"}""");
@@ -163,7 +163,7 @@ public sealed class RebootedWorkTests : MachineTest
         await (call == "nodes" ? AddAsync() : ActAsync(call));
 
         await StatusAfterAsync("2s");
-        Assert.Equal(statuses, Statuses.Replace("stop failed", "run failed", StringComparison.Ordinal));
+        Assert.Equal("run failed, run running", Statuses.Replace("stop failed", "run failed", StringComparison.Ordinal));
     }
 
     [Theory]
