@@ -48,11 +48,7 @@ internal sealed class MachineRelations(TestServer server, string overridesSizes)
         Assert.Equal(Math.Floor(mhz / cores), Attribute(node, "cpu.frequency"));
         Assert.Equal(Number(node, "NodeResources/Memory/MemoryMB") * MiB, Attribute(node, "memory.totalbytes"));
         Assert.Equal(Number(node, "NodeResources/Disk/DiskMB") * MiB, Attribute(node, "unique.storage.bytestotal"));
-        // A node of clutter gets its reserve after its attributes.
-        if (!Text(node, "Name").Contains("clutter", StringComparison.Ordinal))
-        {
-            Assert.Equal(mhz - Number(node, "ReservedResources/Cpu/CpuShares"), Attribute(node, "cpu.usablecompute"));
-        }
+        Assert.Equal(mhz - Number(node, "ReservedResources/Cpu/CpuShares"), Attribute(node, "cpu.usablecompute"));
 
         var networks = At(node, "NodeResources/Networks").EnumerateArray();
         Assert.Contains(networks, network => Text(network, "IP") == Text(node, "Attributes/unique.network.ip-address"));

@@ -55,7 +55,11 @@ internal sealed class ClutterNodes(WriteTransaction write, string pool, Node? ol
     private static Node WithoutRoom(Node node) => node with
     {
         Drivers = Drivers,
-        Attributes = node.Attributes!.Where(pair => !pair.Key.StartsWith("driver.", StringComparison.Ordinal)).ToDictionary(),
+        Attributes = new Dictionary<string, string>(
+            node.Attributes!.Where(pair => !pair.Key.StartsWith("driver.", StringComparison.Ordinal)))
+        {
+            ["cpu.usablecompute"] = "1",
+        },
         ReservedResources = new NodeReservedResources
         {
             Cpu = new() { CpuShares = node.NodeResources!.Cpu.CpuShares - 1 },
