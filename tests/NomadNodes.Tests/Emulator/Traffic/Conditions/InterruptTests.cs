@@ -45,7 +45,7 @@ public sealed class InterruptTests
         using var watch = await server.WatchRawAsync();
         await server.GetAsync("/v1/jobs");
 
-        await server.Control.ErrorsAsync(withWrongFilter, "POST", "/_emulator/requests/interrupt?pth=/v1/nodes");
+        await server.Control.ErrorsAsync(withWrongFilter, "POST", "/_emulator/requests/interrupt?status=x");
 
         Assert.Equal(1, await InterruptAsync(server, capacity == 0 ? "" : "?path=/v1/nodes"));
         await TroubledServer.AssertClosedAsync(watch);
