@@ -94,7 +94,7 @@ def add_directory(program: str, folder: pathlib.Path, name: str) -> None:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=pathlib.Path, help="the published nomadnodes")
-    parser.add_argument("folder", type=pathlib.Path, help="a new folder beside this script, such as tests/released/0.6.0")
+    parser.add_argument("folder", type=pathlib.Path, help="a new folder beside this script, named after the version")
     options = parser.parse_args()
     program, folder = str(options.program.resolve()), options.folder.resolve()
     if folder.exists() or folder.parent != RELEASED:
