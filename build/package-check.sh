@@ -47,7 +47,7 @@ for service in "${!services[@]}"; do
 done
 
 # The test frameworks that docs/testing.md names.
-frameworks=(Xunit2 Xunit3 NUnit MSTest)
+frameworks=(Xunit2 Xunit3 Xunit4 NUnit MSTest)
 for framework in "${frameworks[@]}"; do
     mkdir "$scratch/frameworks/$framework"
     cp build/package-check/frameworks/{Frameworks.csproj,Sweeps.cs} "$scratch/frameworks/$framework"
