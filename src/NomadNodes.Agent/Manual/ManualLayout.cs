@@ -28,8 +28,8 @@ internal static class ManualLayout
         <body>
         <header>
         <strong><img src="{DashboardFile.Address}icon.svg" alt="" width="20" height="20">NomadNodes</strong>
-        <a href="{ManualSetup.Address}">Manual</a>
-        <a href="{DashboardFile.Address}">Dashboard</a> <a href="/swagger/index.html">API</a>
+        <a href="{ManualSetup.Address}">Docs</a>
+        <a href="{DashboardFile.Address}">Dashboard</a> <a href="/swagger/index.html">Swagger</a>
         </header>
         <main>
         {content}
