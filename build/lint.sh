@@ -27,8 +27,8 @@ use_new_go
 unformatted=$(gofmt -l bench fixtures samples tests)
 [ -z "$unformatted" ] || fail "run gofmt -w on: $unformatted"
 
-mapfile -t javascript < <(files '*.js' && files '*.mjs')
-mapfile -t modules < <(files '*.js' | grep -v '^tests/\|\.test\.js$')
+mapfile -t javascript < <(files '*.js' && files '*.[cm]js')
+mapfile -t modules < <(files '*.js' | grep -v '^tests/\|^fixtures/javascript/\|\.test\.js$')
 npm ci --prefix build/javascript --no-audit --no-fund --loglevel=error >/dev/null
 PATH=$PWD/build/javascript/node_modules/.bin:$PATH
 eslint --config build/javascript/eslint.config.js --max-warnings 0 "${javascript[@]}"
@@ -39,4 +39,5 @@ if grep -v '^ \|^$' <<<"$report" | grep -vFf build/unlinted.txt; then
     exit 1
 fi
 # The types of Node.js would conflict with those of the browser.
-"${tsc[@]}" --lib esnext --types node --typeRoots build/javascript/node_modules/@types samples/javascript/*.mjs
+"${tsc[@]}" --lib esnext --types node --typeRoots build/javascript/node_modules/@types samples/javascript/*.mjs \
+    fixtures/javascript/index.{js,d.ts} fixtures/javascript/lib/core.js

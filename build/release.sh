@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes the files of a release in artifacts/release: the self-contained files with the third-party notices, the wheels, the packages,
-# and their checksums. It publishes nothing.
+# the archive of the npm package, and their checksums. It publishes nothing.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
@@ -16,5 +16,7 @@ ToolSystems=$systems dotnet pack NomadNodes.sln -o "$out" -v quiet
 dotnet pack src/NomadNodes.Aspire.Hosting -o "$out" -v quiet
 
 cd "$out"
+# This is the last file, because the commands above take each nomadnodes-* for a program.
+npm pack --loglevel=error ../../fixtures/javascript
 sums=$(sha256sum -- *)
 echo "$sums" | tee SHA256SUMS

@@ -4,14 +4,18 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 python=fixtures/python/pytest_nomadnodes/version.py
 go=fixtures/go/nomadtest/nomadtest.go
+npm=fixtures/javascript/package.json
 
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' Directory.Build.props)
 for file in fixtures/python/pyproject.toml "$python" "$go"; do
     text=$(sed -E "s/^(version|__version__|const Version) = \".*\"$/\1 = \"$version\"/" "$file")
     printf '%s\n' "$text" >"$file"
 done
-cp LICENSE fixtures/python
-cp LICENSE fixtures/go
+text=$(sed -E "s/^  \"version\": \".*\",$/  \"version\": \"$version\",/" "$npm")
+printf '%s\n' "$text" >"$npm"
+for folder in python go javascript; do
+    cp LICENSE "fixtures/$folder"
+done
 
 build/join-python.py >samples/python/conftest.py
 build/join-go.sh >samples/go/nomadtest/nomadtest.go
