@@ -82,6 +82,8 @@ printed() {
 mkdir -p "$scratch/home/.nuget" "$scratch/cache"
 cp -rL "$HOME/.nuget/NuGet" "$scratch/home/.nuget"
 find "${NUGET_PACKAGES:-$HOME/.nuget/packages}/" -mindepth 1 -maxdepth 1 -not -name 'nomadnodes*' -exec ln -s -t "$scratch/cache" {} +
+export NPM_CONFIG_USERCONFIG=${NPM_CONFIG_USERCONFIG:-$HOME/.npmrc} NPM_CONFIG_CACHE=${NPM_CONFIG_CACHE:-$HOME/.npm}
+export NPM_CONFIG_PREFER_OFFLINE=true NPM_CONFIG_AUDIT=false
 export HOME=$scratch/home NUGET_FALLBACK_PACKAGES=$scratch/cache
 unset CI NUGET_PACKAGES DOTNET_CLI_HOME XDG_CONFIG_HOME XDG_DATA_HOME "${!NOMAD@}"
 export PATH=$HOME/.local/bin:$HOME/.dotnet/tools:$PATH
@@ -128,6 +130,11 @@ cd ~
 rm -r drain
 run docs/go.md Install
 [ -f ../nomadnodes/fixtures/go/go.mod ] || fail "the folder of the Go guide is not beside the clone"
+
+cd ~
+rm -r drain
+run docs/javascript.md Install
+node -e 'require("nomadnodes").bubble((nomad) => nomad.addNodes("a"))' >"$log" 2>&1 || fail "the npm package does not work"
 
 # GuideTests follows these two guides from their first test on.
 for page in docs/first-test.md docs/test-an-autoscaler.md; do

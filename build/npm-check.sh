@@ -1,0 +1,32 @@
+#!/usr/bin/env bash
+# Packs the npm package, installs the archive outside the checkout, and runs its tests with the oldest and the newest Node.js.
+# It gets these with micromamba or conda. Usage: build/npm-check.sh PROGRAM [TEST FILE]...
+set -euo pipefail
+[ -x "${1:-}" ] || { echo "Usage: build/npm-check.sh PROGRAM [TEST FILE]..." >&2; exit 2; }
+PATH=$(cd "$(dirname "$1")" && pwd):$PATH
+shift
+cd "$(dirname "$0")/.."
+source build/common.sh
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+server_log=$scratch/log
+
+cp -r fixtures/javascript/tests/* docs/javascript.md tests/fixtures/javascript/package-lock.json "$scratch"
+# Vitest and Jest would take their settings from the original.
+jq '{name, dependencies}' tests/fixtures/javascript/package.json >"$scratch/package.json"
+cd "$scratch"
+archive=$(npm pack --loglevel=error "$repository/fixtures/javascript")
+npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "./$archive" >/dev/null
+[ $# -gt 0 ] || set -- *.test.mjs
+
+# check_node VERSION FILE...
+check_node() (
+    [[ $(node --version) == "v$1."* ]] || install_tools "node-$1" "nodejs=$1"
+    # Many tests wait, so more of them run than the machine has cores.
+    nomadnodes exec --Seed empty --Log:Level off -- node --test --test-concurrency=3 --test-reporter=spec "${@:2}" >"$server_log" 2>&1 ||
+        fail "the tests fail with Node.js $1"
+    echo "npm: $(grep -Po 'ℹ pass \K\d+' "$server_log") tests pass with Node.js $(node --version)"
+)
+
+check_node 20 "$@"
+check_node 24 "$@"
