@@ -17,6 +17,8 @@ internal sealed class PollerTest(string language, Func<Task<string[]>> prepare)
 
     internal static PollerTest Go { get; } = new("Go", BuildGoAsync);
 
+    internal static PollerTest JavaScript { get; } = new("JavaScript", () => Task.FromResult<string[]>(["node", "poller.mjs"]));
+
     internal string Language => language;
 
     /// <summary>Runs the test under <c>exec</c> of a published program.</summary>
@@ -53,7 +55,7 @@ internal sealed class PollerTest(string language, Func<Task<string[]>> prepare)
         await process.WaitForExitAsync();
         return process.ExitCode == 0
             ? output
-            : throw new InvalidOperationException($"{command.FileName} failed. The tests need pytest, and Go 1.25 or later.\n{output}");
+            : throw new InvalidOperationException($"{command.FileName} failed. The tests need pytest, Node.js and Go 1.25.\n{output}");
     }
 
     private static string FindRoot()

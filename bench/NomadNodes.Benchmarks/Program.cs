@@ -10,6 +10,7 @@ Measurement[] measurements =
     Polls.InDotNet(span),
     Polls.In(PollerTest.Python, span),
     Polls.In(PollerTest.Go, span),
+    Polls.In(PollerTest.JavaScript, span),
     Polls.SweepInDotNet(failures),
     Polls.SweepIn(PollerTest.Python, failures),
     Polls.SweepIn(PollerTest.Go, failures),
