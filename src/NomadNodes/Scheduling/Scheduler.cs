@@ -26,12 +26,14 @@ internal static class Scheduler
         else
         {
             JobStop.RemovedGroups(run);
-            // The type of the evaluation is used. Nomad: a job is always stopped by an evaluation of the type service.
+            // Nomad: a job is always stopped by an evaluation of the type service. If a system or sysbatch job is sent again before that
+            // runs, only the evaluation of the registration schedules it. A real server would treat the job as a service, but its writes
+            // are so slow that a client hardly ever overtakes the scheduler.
             if (eval.Type is JobType.System or JobType.Sysbatch)
             {
                 SystemScheduler.Run(run, job, deployments);
             }
-            else
+            else if (job.Type is not (JobType.System or JobType.Sysbatch))
             {
                 GenericScheduler.Run(run, job, deployments);
             }

@@ -192,6 +192,57 @@ public sealed class SystemSchedulerTests
         Assert.Equal("node-2", Assert.Single(_world.Run(job).Plan!.Placed).NodeName);
     }
 
+    [Theory]
+    [InlineData(AllocDesiredStatus.Run, AllocClientStatus.Complete)]
+    [InlineData(AllocDesiredStatus.Run, AllocClientStatus.Failed)]
+    [InlineData(AllocDesiredStatus.Stop, AllocClientStatus.Complete)]
+    [InlineData(AllocDesiredStatus.Stop, AllocClientStatus.Running)]
+    [InlineData(AllocDesiredStatus.Stop, AllocClientStatus.Lost)]
+    [InlineData(AllocDesiredStatus.Evict, AllocClientStatus.Complete)]
+    public void Process_RepeatsEndedSysbatch_OnlyForAChangeThatReplacesAllocations(string desired, string client)
+    {
+        var job = Running(JobType.Sysbatch);
+        var ended = _world.Put(_world.Live[0] with { DesiredStatus = desired, ClientStatus = client });
+        Assert.Null(_world.Run(job).Plan);
+
+        var inPlace = _world.Run(_world.Put(job with { Priority = 60 }));
+        Assert.Equal(("InPlaceUpdate 1", null), (inPlace.Completed.Counts(), inPlace.Plan));
+
+        var replacing = _world.Run(_world.Put(job.WithResources(asked => asked with { CPU = 200 })));
+        Assert.Equal("DestructiveUpdate 1", replacing.Completed.Counts());
+        Assert.Equal(ended.ID, Assert.Single(replacing.Plan!.Placed).PreviousAllocation);
+        Assert.Equal("alloc is being updated due to job update", Assert.Single(replacing.Plan.Updated).Allocation.DesiredDescription);
+    }
+
+    [Fact]
+    public void Process_RunsFinishedSysbatch_OnlyInItsNewDatacenter()
+    {
+        var job = Running(JobType.Sysbatch);
+        _world.Put(_world.Live[0] with { ClientStatus = AllocClientStatus.Complete });
+        _world.Put(Make.Node(2) with { Datacenter = "dc2" });
+
+        var decision = _world.Run(_world.Put(job with { Datacenters = ["dc1", "dc2"] }));
+
+        Assert.Equal("Place 1, InPlaceUpdate 1", decision.Completed.Counts());
+        Assert.Equal("node-2", Assert.Single(decision.Plan!.Placed).NodeName);
+    }
+
+    [Fact]
+    public void Process_RepeatsFinishedSysbatch_WhenTheChangedJobHasRoom()
+    {
+        var job = Running(JobType.Sysbatch);
+        _world.Put(_world.Live[0] with { ClientStatus = AllocClientStatus.Complete });
+        var node = _world.Nodes.Single();
+        _world.Put(node with { NodeResources = node.NodeResources! with { Memory = new() { MemoryMB = 1 } } });
+        job = _world.Put(job.WithResources(asked => asked with { CPU = 200 }));
+
+        var waiting = _world.Run(job);
+        Assert.Equal(("DestructiveUpdate 1", 1), (waiting.Completed.Counts(), waiting.Completed!.QueuedAllocations!["g"]));
+
+        _world.Put(node);
+        Assert.Single(_world.Run(job).Plan!.Placed);
+    }
+
     [Fact]
     public void Process_StopsOneThatItsNodeMayNotHaveAnyMore()
     {

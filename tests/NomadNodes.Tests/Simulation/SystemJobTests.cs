@@ -1,3 +1,4 @@
+using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Scheduling;
@@ -39,6 +40,22 @@ public sealed class SystemJobTests
         await cluster.AdvanceAsync(60);
 
         Assert.Equal(("", "running", null), StateOn(cluster, 1));
+    }
+
+    [Theory]
+    [InlineData(false, 0)]
+    [InlineData(true, 1)]
+    public async Task FinishedSysbatch_ThatIsStoppedAndSentAgain_RunsOnlyAfterAPurge(bool purge, int expected)
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterAsync("", """ "Type": "sysbatch" """);
+        await cluster.AdvanceAsync(600);
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "web", purge);
+
+        // The scheduler has not seen the stop yet.
+        await cluster.RegisterAsync("", """ "Type": "sysbatch" """);
+
+        Assert.Equal(expected, cluster.Live.Count);
     }
 
     [Fact]

@@ -272,18 +272,28 @@ internal sealed class SystemGroup(
         }
 
         var last = allocs.MaxBy(alloc => alloc.CreateIndex);
-        if (last is not null && IsDone(last))
+        if (last is null || !IsDone(last))
+        {
+            RequestPlacement(node, last, replaces: false);
+        }
+        else if (AllocClassifier.IsCurrent(last, job))
         {
             Ignore();
             _ended++;
         }
+        else if (NeedsReplacement(last))
+        {
+            Changes.DestructiveUpdate++;
+            RequestPlacement(node, last, replaces: true);
+        }
         else
         {
-            RequestPlacement(node, last);
+            // Nomad: the allocation keeps its version, so each evaluation counts this update again.
+            Changes.InPlaceUpdate++;
         }
     }
 
-    private void RequestPlacement(PlacementNode node, Allocation? last)
+    private void RequestPlacement(PlacementNode node, Allocation? last, bool replaces)
     {
         if (placer.Filter(node) is { } filtered)
         {
@@ -291,22 +301,27 @@ internal sealed class SystemGroup(
             return;
         }
 
-        _requested.Add((node, last, Replaces: false));
+        _requested.Add((node, last, replaces));
         Total++;
     }
 
-    /// <summary>
-    /// Nomad: a sysbatch job runs only once on each node, even if it fails or is stopped. A deployment does not replace an allocation of a
-    /// system job that has ended by itself, because each new allocation would continue the deployment without an end.
-    /// </summary>
     private bool IsDone(Allocation last)
     {
-        var hasExited = last is { IsOverForClient: true, IsServerTerminal: false };
-        var isFinal = IsSysbatch
-            ? hasExited || last.DesiredStatus == AllocDesiredStatus.Stop
-            : hasExited && run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher;
-        return isFinal && AllocClassifier.IsCurrent(last, job);
+        // Nomad: a sysbatch job has run on a node however its allocation has ended, and even if that has an earlier version.
+        if (IsSysbatch)
+        {
+            return last.Job?.CreateIndex == job.CreateIndex;
+        }
+
+        // A deployment does not replace an allocation that has ended by itself, because each new allocation would continue
+        // the deployment without an end.
+        return last is { IsOverForClient: true, IsServerTerminal: false }
+            && run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher
+            && AllocClassifier.IsCurrent(last, job);
     }
+
+    private bool NeedsReplacement(Allocation alloc) =>
+        alloc.Job is not { } old || SpecChanges.NeedReplacement(old, job, group.Name, run.Inputs.Version);
 
     private void Keep(PlacementNode node, Allocation alloc)
     {
@@ -331,7 +346,7 @@ internal sealed class SystemGroup(
 
     private void UpdateOrReplace(PlacementNode node, Allocation alloc)
     {
-        if (alloc.Job is { } old && !SpecChanges.NeedReplacement(old, job, group.Name, run.Inputs.Version))
+        if (!NeedsReplacement(alloc))
         {
             _inPlace.Add(alloc);
             Changes.InPlaceUpdate++;
@@ -390,6 +405,7 @@ internal sealed class SystemGroup(
             if (selection.Metrics.NodesExhausted > 0)
             {
                 Fail(node, selection.Metrics);
+                Changes.Place += IsSysbatch && !replaces ? 1 : 0;
             }
 
             return;
@@ -399,7 +415,8 @@ internal sealed class SystemGroup(
         var alloc = AllocationMaker.Make(run, request with { Previous = previous }, placer.Resources, selection);
         run.Place(alloc, node, previous);
         deployments.Count(alloc);
-        Changes.Place++;
+        // Nomad: a replacement in a sysbatch job counts only as an update.
+        Changes.Place += IsSysbatch && replaces ? 0 : 1;
         _placed++;
     }
 
@@ -408,7 +425,6 @@ internal sealed class SystemGroup(
         run.Failures[group.Name] = run.Failures.TryGetValue(group.Name, out var known)
             ? MetricsBuilder.Coalesce(known, group)
             : metrics with { NodePool = job.NodePool };
-        Changes.Place += IsSysbatch ? 1 : 0;
         run.Queued[group.Name]++;
         if (!run.FullNodes.Contains(node.Node.ID))
         {
