@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using NomadNodes.Model;
 
 namespace NomadNodes.Deployments;
@@ -18,6 +19,12 @@ internal static class DeploymentRules
             return DeploymentStep.None;
         }
 
+        // Nomad: a pause does not prevent this failure.
+        if (UnhealthyGroups(deployment, job, allocs, now).Any())
+        {
+            return DeploymentStep.Fail;
+        }
+
         // Nomad: a healthy allocation causes an evaluation also during a pause, so that the deployment can succeed.
         if (deployment.Status == DeploymentStatus.Paused)
         {
@@ -29,11 +36,6 @@ internal static class DeploymentRules
             return DeploymentStep.Promote;
         }
 
-        if (IsUnhealthy(deployment))
-        {
-            return DeploymentStep.Fail;
-        }
-
         if (hasProgressed)
         {
             return DeploymentStep.Continue;
@@ -41,10 +43,6 @@ internal static class DeploymentRules
 
         return Deadline(deployment) <= now ? DeploymentStep.Fail : DeploymentStep.None;
     }
-
-    /// <summary>Nomad: a group without a progress deadline fails with its first unhealthy allocation.</summary>
-    public static bool IsUnhealthy(Deployment deployment) =>
-        (deployment.TaskGroups?.Values ?? []).Any(state => state is { ProgressDeadline: 0, UnhealthyAllocs: > 0 });
 
     /// <summary>
     /// Gets the time by which the next allocation must be healthy. Returns null if no group has a deadline, which is the case until an
@@ -55,12 +53,7 @@ internal static class DeploymentRules
         Timestamp? first = null;
         foreach (var state in deployment.TaskGroups?.Values ?? [])
         {
-            if (state.PlacedAllocs == 0 || state.RequireProgressBy.IsZero || !IsShort(state))
-            {
-                continue;
-            }
-
-            if (first is null || state.RequireProgressBy < first)
+            if (HasDeadline(state) && (first is null || state.RequireProgressBy < first))
             {
                 first = state.RequireProgressBy;
             }
@@ -70,13 +63,19 @@ internal static class DeploymentRules
     }
 
     /// <summary>
-    /// Gets whether a group of a failed deployment returns to the last stable version. Nomad: this applies to groups that have missed their
-    /// deadline or have an unhealthy allocation.
+    /// Gets why a deployment fails, and whether its job returns to the last stable version. Nomad: only the auto_revert of the groups that
+    /// cause the failure counts.
     /// </summary>
-    public static bool Reverts(Deployment deployment, Timestamp now) => (deployment.TaskGroups?.Values ?? []).Any(state =>
-        state.AutoRevert
-        && (state is { ProgressDeadline: 0, UnhealthyAllocs: > 0 }
-            || (state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state) && state.RequireProgressBy <= now)));
+    public static (string Reason, bool Reverts) Failure(Deployment deployment, Job job, IEnumerable<Allocation> allocs, Timestamp now)
+    {
+        if (UnhealthyGroups(deployment, job, allocs, now).ToList() is [_, ..] unhealthy)
+        {
+            return (DeploymentStatus.UnhealthyDescription, unhealthy.Exists(state => state.AutoRevert));
+        }
+
+        var late = (deployment.TaskGroups?.Values ?? []).Where(state => HasDeadline(state) && state.RequireProgressBy <= now);
+        return (DeploymentStatus.ProgressDeadlineDescription, late.Any(state => state.AutoRevert));
+    }
 
     /// <summary>Gets the number of healthy allocations.</summary>
     public static long Healthy(Deployment deployment) => (deployment.TaskGroups?.Values ?? []).Sum(state => state.HealthyAllocs);
@@ -98,6 +97,27 @@ internal static class DeploymentRules
                 && HealthyCanaries(deployment, group.Key, allocs) >= group.Value.DesiredCanaries);
     }
 
+    /// <summary>
+    /// Nomad: one unhealthy allocation fails its group if the group has no progress deadline, or if the allocation has no reschedule left,
+    /// even while it still runs. Allocations of system jobs never have one.
+    /// </summary>
+    private static IEnumerable<DeploymentState> UnhealthyGroups(
+        Deployment deployment, Job job, IEnumerable<Allocation> allocs, Timestamp now)
+    {
+        bool IsLastAttempt(Allocation alloc, string group) =>
+            alloc.DeploymentStatus?.Healthy == false
+            && alloc.DeploymentID == deployment.ID
+            && alloc.TaskGroup == group
+            && !RescheduleRules.IsAllowed(job.FindGroup(group)?.ReschedulePolicy, alloc.RescheduleTracker, now);
+
+        return from entry in deployment.TaskGroups ?? ReadOnlyDictionary<string, DeploymentState>.Empty
+               where entry.Value.UnhealthyAllocs > 0
+               where entry.Value.ProgressDeadline == 0 || allocs.Any(alloc => IsLastAttempt(alloc, entry.Key))
+               select entry.Value;
+    }
+
+    private static bool HasDeadline(DeploymentState state) => state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state);
+
     private static bool IsShort(DeploymentState state) =>
         state.HealthyAllocs < (AwaitsPromotion(state) ? state.DesiredCanaries : state.DesiredTotal);
 
@@ -117,6 +137,6 @@ internal enum DeploymentStep
     /// <summary>More allocations are healthy. The scheduler replaces further allocations, or completes the deployment.</summary>
     Continue,
 
-    /// <summary>The deployment made no progress in time, or a required allocation is unhealthy.</summary>
+    /// <summary>The deployment made no progress in time, or an unhealthy allocation gets no further attempt.</summary>
     Fail,
 }

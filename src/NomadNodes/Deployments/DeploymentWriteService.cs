@@ -42,10 +42,9 @@ internal sealed class DeploymentWriteService(StateStore store, Func<Guid> newId)
                 DeploymentPromotion.Apply(write, deployment, static _ => true);
                 return EventType.DeploymentPromotion;
             case DeploymentStep.Fail:
-                var reason = DeploymentRules.IsUnhealthy(deployment)
-                    ? DeploymentStatus.UnhealthyDescription
-                    : DeploymentStatus.ProgressDeadlineDescription;
-                DeploymentFailure.Apply(write, deployment, job, reason, DeploymentRules.Reverts(deployment, write.Now));
+                var allocs = write.AllocsOfJob(new JobKey(job.Namespace, job.ID));
+                var (reason, reverts) = DeploymentRules.Failure(deployment, job, allocs, write.Now);
+                DeploymentFailure.Apply(write, deployment, job, reason, reverts);
                 return EventType.DeploymentStatusUpdate;
             default:
                 return EventType.EvaluationUpdated;

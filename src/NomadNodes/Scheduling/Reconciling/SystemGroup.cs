@@ -313,10 +313,11 @@ internal sealed class SystemGroup(
             return last.Job?.CreateIndex == job.CreateIndex;
         }
 
-        // A deployment does not replace an allocation that has ended by itself, because each new allocation would continue
+        // Until it fails, a deployment does not replace an allocation that has ended by itself, because each new allocation would continue
         // the deployment without an end.
         return last is { IsOverForClient: true, IsServerTerminal: false }
             && run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher
+            && !deployments.HasFailed
             && AllocClassifier.IsCurrent(last, job);
     }
 
