@@ -50,9 +50,16 @@ internal sealed class AllocationReadService(StateStore store, BlockingQuery bloc
         }
 
         return await blocking.RunAsync(
-            new RowQuery<UuidKey, Allocation>(store, Schemas.Allocs, static state => state.Allocs, key),
+            new RowQuery<UuidKey, Allocation>(store, Schemas.Allocs, static state => state.Allocs, key, WriteWithPortsOfTasks),
             options,
             aborted);
+    }
+
+    // Nomad: only the read of one allocation shows the ports of tasks among the shared ones. Lists and events do not.
+    private static byte[]? WriteWithPortsOfTasks(Allocation alloc)
+    {
+        var shown = alloc.AllocatedResources?.WithPortsOfTasks();
+        return ReferenceEquals(shown, alloc.AllocatedResources) ? null : WireBytes.Of(alloc with { AllocatedResources = shown });
     }
 
     /// <summary>Nomad: the server does not check whether the evaluation exists.</summary>

@@ -59,6 +59,32 @@ public sealed class AllocationApiTests : ServerTest
         Assert.True(alloc.GetProperty("DesiredTransition").GetProperty("Reschedule").GetBoolean());
     }
 
+    [Fact]
+    public async Task PortsOfTasks_AreAmongTheSharedOnes_OnlyInTheReadOfOneAllocation()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
+            {"Nodes": [{"ID": "{{{TestServer.NodeId}}}", "Status": "ready"}], "Fill": true,
+             "Jobs": [{"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
+             "Allocs": [{"ID": "{{{TestServer.OtherId}}}", "JobID": "web", "NodeID": "{{{TestServer.NodeId}}}", "AllocatedResources": {
+              "Tasks": {"t": {"Networks": [{"ReservedPorts": [{"Label": "task", "Value": 6379}]}]} },
+              "Shared": {"Ports": [{"Label": "group", "Value": 5432}]} } }]}
+            """);
+
+        Assert.Equal(["group", "task"], LabelsOf(await Server.SendOkAsync("GET", $"/v1/allocation/{TestServer.OtherId}")));
+        Assert.Equal(["group"], LabelsOf((await Server.SendOkAsync("GET", $"/v1/node/{TestServer.NodeId}/allocations"))[0]));
+        Assert.Equal(["group"], LabelsOf((await Server.SendOkAsync("GET", "/v1/allocations?resources=true"))[0]));
+
+        using var stream = await RawStream.OpenAsync(Server.Port, "?topic=Allocation");
+        Assert.Equal("{}", await stream.NextLineAsync().WaitAsync(Timeouts.Long));
+        await Server.SendOkAsync("PUT", $"/v1/allocation/{TestServer.OtherId}/stop");
+        using var line = JsonDocument.Parse((await stream.NextLineAsync().WaitAsync(Timeouts.Long))!);
+        Assert.Equal(["group"], LabelsOf(line.RootElement.GetProperty("Events")[0].GetProperty("Payload").GetProperty("Allocation")));
+
+        static IEnumerable<string?> LabelsOf(JsonElement alloc) =>
+            from port in alloc.GetProperty("AllocatedResources").GetProperty("Shared").GetProperty("Ports").EnumerateArray()
+            select port.GetProperty("Label").GetString();
+    }
+
     private Task<JsonElement> PlaceAsync(string service = "") => Server.SendOkAsync("PUT", "/_emulator/state", $$"""
         {"Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready"}], "Fill": true,
          "Jobs": [{"ID": "web", "TaskGroups": [{"Name": "g", "Services": [{{service}}], "Tasks": [

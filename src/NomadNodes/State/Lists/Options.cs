@@ -51,9 +51,9 @@ internal readonly record struct ListOptions(int PerPage, string NextToken, bool 
 /// <param name="schema">The schema of the table.</param>
 /// <param name="tableOf">Gets the table from a snapshot.</param>
 /// <param name="key">The key, or null for a valid text that cannot be a key.</param>
-/// <param name="writeOlder">Writes the record, or returns null if the JSON of its row is that of the cluster's version.</param>
+/// <param name="rewrite">Writes the record, or returns null if the response is the JSON of its row.</param>
 internal sealed class RowQuery<TKey, T>(
-    StateStore store, TableSchema<TKey, T> schema, Func<Snapshot, Table<TKey, T>> tableOf, TKey? key, Func<T, byte[]?>? writeOlder = null)
+    StateStore store, TableSchema<TKey, T> schema, Func<Snapshot, Table<TKey, T>> tableOf, TKey? key, Func<T, byte[]?>? rewrite = null)
     : IBlockingQuery<RowResult>
     where TKey : struct, IComparable<TKey>
     where T : class
@@ -81,7 +81,7 @@ internal sealed class RowQuery<TKey, T>(
         }
 
         var index = schema.IndexesOf(row.Record).Modify;
-        return writeOlder?.Invoke(row.Record) is { } older ? new(index, older) : new(index, null, row);
+        return rewrite?.Invoke(row.Record) is { } json ? new(index, json) : new(index, null, row);
     }
 
     public ulong IndexOf(RowResult response) => response.Index;
