@@ -125,6 +125,21 @@ public sealed class NodeFillerTests
         Assert.Equal((consul, vault), (attributes.ContainsKey("consul.version"), attributes.ContainsKey("vault.version")));
     }
 
+    [Theory]
+    [InlineData(null, "default ipv4")]
+    [InlineData("default", "default ipv4")]
+    [InlineData("vpn", "default ipv4, vpn ipv4")]
+    public void GeneratedAddresses_HaveTheirFamily(string? hostNetwork, string expected)
+    {
+        var networks = hostNetwork is null ? null : new Dictionary<string, HostNetwork> { [hostNetwork] = new() { Name = hostNetwork } };
+
+        Assert.Equal(expected, FamiliesOf(Bare with { HostNetworks = networks }));
+    }
+
+    [Fact]
+    public void AddressOfSentNetworks_HasNoFamily() =>
+        Assert.Equal("default ", FamiliesOf(Bare with { NodeResources = new() { Networks = [new() { IP = "10.0.0.1" }] } }));
+
     [Fact]
     public void Fill_LeavesWhatIsThere()
     {
@@ -132,6 +147,9 @@ public sealed class NodeFillerTests
 
         Assert.Equal(rich, Fill(rich));
     }
+
+    private static string FamiliesOf(Node node) => string.Join(
+        ", ", NodeResourcesCanonical.Registered(Fill(node).NodeResources!).Addresses().Select(one => $"{one.Alias} {one.Family}"));
 
     private static string Registered(Node node)
     {

@@ -99,24 +99,19 @@ internal static class NodeFiller
         _ => cpuArch,
     };
 
-    /// <summary>Gives each host network an address. Returns null if the node has none; the registration then derives the list.</summary>
-    private static NodeNetworkResource[]? NodeNetworks(Node node, NetworkResource[] networks)
+    /// <summary>Gives each host network an address. A node has the default one even if it does not name it.</summary>
+    private static NodeNetworkResource[] NodeNetworks(Node node, NetworkResource[] networks)
     {
-        if (node.HostNetworks is not { Count: > 0 } named)
+        var named = node.HostNetworks ?? CompactMap<HostNetwork>.Empty;
+        var main = new NodeNetworkAddress { Family = "ipv4", Alias = HostNetwork.Default, Address = networks[0].IP };
+        var addresses = named.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => main with
         {
-            return null;
-        }
-
-        var main = networks[0];
-        var addresses = named.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => new NodeNetworkAddress
-        {
-            Family = "ipv4",
             Alias = pair.Key,
-            Address = pair.Key == HostNetwork.Default ? main.IP : AddressOf(node, pair.Key, pair.Value),
+            Address = pair.Key == HostNetwork.Default ? main.Address : AddressOf(node, pair.Key, pair.Value),
             ReservedPorts = pair.Value.ReservedPorts,
         });
         var all = NodeResourcesCanonical.NodeNetworks(networks)!;
-        all[0] = all[0] with { Addresses = [.. named.ContainsKey(HostNetwork.Default) ? [] : all[0].Addresses!, .. addresses] };
+        all[0] = all[0] with { Addresses = [.. named.ContainsKey(HostNetwork.Default) ? addresses : addresses.Prepend(main)] };
         return all;
     }
 
