@@ -58,7 +58,8 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
             warnings.Report(WarningKind.RemovedWhileRunning, "down", (before, drain), static seen => new Mistake(
                 $"The node {NodeText.NameOf(seen.before)} went down during its drain.",
                 seen.drain is null ? null : RequestText.Of(seen.drain),
-                $"Stop a machine only when its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}"));
+                $"Stop a machine only when its DrainStrategy is null, and {NodeText.AllocationsHaveEnded} "
+                    + "If the test arranges this failure, let it call terminate with ByService: false."));
         }
         else if (drain is not null && before.DrainStrategy is { Deadline: > 0 } strategy && after is { DrainStrategy: null })
         {

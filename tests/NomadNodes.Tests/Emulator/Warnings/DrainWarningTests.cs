@@ -127,7 +127,19 @@ public sealed class DrainWarningTests : WarningTest
 
         var warning = await SingleAsync("removed-while-running");
         Assert.Equal((1, $"PUT /v1/node/{Nodes[0]}/drain"), (warning.Count, warning.Request));
-        Assert.Contains("went down during its drain", warning.Text, StringComparison.Ordinal);
+        Assert.Matches("went down during its drain.*terminate with ByService: false", warning.Text);
+    }
+
+    [Fact]
+    public async Task NodeThatTheTestTerminatesDuringItsDrain_IsNotReported()
+    {
+        await RunAsync("service", count: 6, canMove: false);
+        await DrainAsync(60 * Minute);
+
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{Nodes[0]}/terminate", """{"ByService": false}""");
+        await AdvanceAsync("2h");
+
+        Assert.Empty(await WarningsAsync());
     }
 
     [Theory]
