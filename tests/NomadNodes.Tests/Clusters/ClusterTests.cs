@@ -19,13 +19,12 @@ public sealed class ClusterTests : ClusterTest
     }
 
     [Theory]
-    [InlineData("localhost:14646", 14646)]
-    [InlineData("[::1]:14646", 14646)]
-    [InlineData("localhost", null)]
-    public async Task Address_HasThePortOfTheHostHeader_IfItHasOne(string host, int? port)
+    [InlineData("localhost:14646", "a.localhost:14646")]
+    [InlineData("[::1]:14646", "a.localhost:14646")]
+    [InlineData("localhost", "a.localhost")]
+    [InlineData("[::1]", "a.localhost")]
+    public async Task Address_HasThePortOfTheHostHeader_WhichIs80ByDefault(string host, string authority)
     {
-        var authority = $"a.localhost:{port ?? Server.Port}";
-
         var made = await SendOkAsync(host, "POST", "/_emulator/clusters/a");
         var listed = await SendOkAsync(host, "GET", "/_emulator/clusters");
 

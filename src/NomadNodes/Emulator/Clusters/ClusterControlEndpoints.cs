@@ -54,13 +54,16 @@ internal static class ClusterControlEndpoints
     {
         var byName = clusters.AddressOf(name);
         // A container can publish the server's port under another number. A request to a cluster's own port says nothing about that.
-        if (request.HttpContext.Connection.LocalPort == byName.Port && request.Host.Port is > 0 and <= IPEndPoint.MaxPort and var published)
+        if (request.HttpContext.Connection.LocalPort == byName.Port && PortOf(request) is > 0 and <= IPEndPoint.MaxPort and var published)
         {
             byName = new UriBuilder(byName) { Port = published }.Uri;
         }
 
         return new ClusterView(name, byName.Authority, (clusters.PortAddressOf(name) ?? byName).ToString().TrimEnd('/'));
     }
+
+    // A client leaves the default port of the scheme out of the header Host.
+    private static int? PortOf(HttpRequest request) => request.Host.HasValue ? request.Host.Port ?? (request.IsHttps ? 443 : 80) : null;
 
     // The host name of a cluster, NAME.localhost, refers to this machine, so localhost replaces it.
     private static string HostOf(HttpRequest request) =>
