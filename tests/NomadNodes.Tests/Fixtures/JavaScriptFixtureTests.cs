@@ -16,12 +16,7 @@ public sealed class JavaScriptFixtureTests
     }
 
     [ToolsFact("node")]
-    public async Task AddressThatCodeReadsAtItsImport_IsThatOfEachTest_AndAConcurrentTestGetsAnother()
-    {
-        var (code, output) = await RunAsync("address.mjs");
-
-        Assert.True(code == 0, output);
-    }
+    public Task AddressThatCodeReadsAtItsImport_IsThatOfEachTest_AndAConcurrentTestGetsAnother() => AssertPassesAsync("address.mjs");
 
     [ToolsFact("node")]
     public async Task FailedTest_ShowsItsError_TheExplanation_AndAnIgnoredOption()
@@ -33,6 +28,15 @@ public sealed class JavaScriptFixtureTests
     }
 
     [ToolsFact("node")]
+    public Task SleepOfNoTime_IsNoPause_ButTurnsTheEventLoop() => AssertPassesAsync("sleep.mjs");
+
+    [ToolsFact("node")]
+    public Task Run_Ends_WithFakeTimers() => AssertPassesAsync("fake-timers.mjs");
+
+    [ToolsFact("node")]
+    public Task Call_ShowsTheWarningsOfAWrite() => AssertPassesAsync("warnings.mjs");
+
+    [ToolsFact("node")]
     public async Task PortThatIsNotPublished_IsNamed_AndLeavesNoCluster()
     {
         using var directory = CopyTests();
@@ -42,9 +46,11 @@ public sealed class JavaScriptFixtureTests
     }
 
     [ToolsFact("node")]
-    public async Task PortOfTheFirstCluster_IsNotGivenToAnotherProcess()
+    public Task PortOfTheFirstCluster_IsNotGivenToAnotherProcess() => AssertPassesAsync("reserved.mjs");
+
+    private static async Task AssertPassesAsync(string test)
     {
-        var (code, output) = await RunAsync("reserved.mjs");
+        var (code, output) = await RunAsync(test);
 
         Assert.True(code == 0, output);
     }
