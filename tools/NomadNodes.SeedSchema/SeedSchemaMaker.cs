@@ -136,16 +136,20 @@ internal sealed class SeedSchemaMaker
             JsonTypeInfoKind.Object => Reference(
                 bare.Name,
                 () => PropertiesOf(bare).Select(member => (member.Name, WithChoices(bare, member.Name, Stored(member))))
-                    .Concat(bare == typeof(Node) ? [ExtraAttributes()] : [])),
+                    .Concat(bare == typeof(Node) ? [ExtraAttributes(), Fill()] : [])),
             JsonTypeInfoKind.Enumerable => ListOf(Stored(info.ElementType!)),
             _ => [],
         };
     }
 
-    // A stored node does not have this member.
+    // A stored node does not have these two members.
     private (string, JsonObject) ExtraAttributes() => (
         nameof(ExtraAttributes),
         Described(MapOf(Stored(typeof(string))), "Attributes that are added to the generated ones. Attributes replaces those."));
+
+    private (string, JsonObject) Fill() => (
+        nameof(Fill),
+        Described(Stored(typeof(bool)), "Whether this node is filled. It takes precedence over the Fill of the seed."));
 
     /// <summary>A type as a registration sends it: what its form reads, with the kinds of the properties that hold it.</summary>
     private JsonObject Sent(Type type)

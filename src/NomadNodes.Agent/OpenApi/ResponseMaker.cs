@@ -89,8 +89,10 @@ internal sealed class ResponseMaker
             return new() { Schema = new OpenApiSchema { Type = JsonSchemaType.String }, Example = JsonValue.Create(example.Json) };
         }
 
+        // A response that repeats the request shares its schema, and a request cannot have Warnings.
         var schema = source.IsControl && (example.Type ?? source.Result) is { } type
-            ? _schemas.OfControlResponse(type, hasWarnings: type == source.Result && source.Doc.Body is not null)
+            ? _schemas.OfControlResponse(
+                type, hasWarnings: type == source.Result && source.Doc.Body is { } body && body.Example.Type != type)
             : _schemas.OfResponse(example, source.Id);
         return new() { Schema = schema, Example = JsonNode.Parse(example.Json) };
     }

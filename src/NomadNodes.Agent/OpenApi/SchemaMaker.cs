@@ -54,7 +54,7 @@ internal sealed class SchemaMaker(OpenApiDocument document)
 
     private IOpenApiSchema Typed(Type type, JsonNode? body, string? stub = null)
     {
-        var sample = (body as JsonArray)?[0] ?? body;
+        var sample = (body as JsonArray)?.FirstOrDefault() ?? body;
         return ListIf(body is JsonArray, stub is null ? Scalar(type) ?? Record(type, sample) : Component(stub, () => Stub(type)));
     }
 
@@ -140,8 +140,17 @@ internal sealed class SchemaMaker(OpenApiDocument document)
             Type = JsonSchemaType.Object,
             Properties = FormOf(type) is { } form
                 ? form.Members.ToDictionary(member => member.Path[^1], member => SentMember(type, member.Path, member.Type))
-                : type.GetProperties().Where(property => property.SetMethod is not null).SelectMany(SentMembers).ToDictionary(),
+                : type.GetProperties().Where(property => property.SetMethod is not null).SelectMany(SentMembers)
+                    .Concat(type == typeof(Node) ? MembersOfNewNode() : [])
+                    .ToDictionary(),
         });
+
+    /// <summary>Fill can be null, or a generated client would send false, which takes precedence over the Fill of the request.</summary>
+    private IEnumerable<(string Name, IOpenApiSchema Schema)> MembersOfNewNode() =>
+    [
+        .. SentMembers(typeof(DocumentNode).GetProperty(nameof(DocumentNode.ExtraAttributes))!),
+        (FillMember.Name, OrNull(Scalar(typeof(bool))!)),
+    ];
 
     /// <summary>The times of a boot are sent as two members.</summary>
     private IEnumerable<(string Name, IOpenApiSchema Schema)> SentMembers(PropertyInfo property) =>

@@ -32,7 +32,11 @@ internal static class DeploymentDocs
         Parameters = [ParameterDoc.Path("id", "The full ID of the deployment.", JobExamples.DeploymentId)],
         Body = new BodyDoc(
             "The ID of the deployment and the IDs of its allocations.",
-            $$"""{"DeploymentID": "{{JobExamples.DeploymentId}}", "HealthyAllocationIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"]}"""),
+            new Example(
+                $$"""{"DeploymentID": "{{JobExamples.DeploymentId}}", "HealthyAllocationIDs": ["5456bd7a-9fc0-c0dd-6131-cbee77f57577"], "UnhealthyAllocationIDs": []}""")
+            {
+                Members = new Dictionary<string, Type> { ["UnhealthyAllocationIDs"] = typeof(string) },
+            }),
         Responses =
         [
             ResponseDoc.Written(
@@ -57,7 +61,10 @@ internal static class DeploymentDocs
         "promote",
         new BodyDoc(
             "The deployment's ID, and the groups.",
-            new Example($$"""{"DeploymentID": "{{JobExamples.DeploymentId}}", "All": true}""")),
+            new Example($$"""{"DeploymentID": "{{JobExamples.DeploymentId}}", "All": true, "Groups": []}""")
+            {
+                Members = new Dictionary<string, Type> { ["Groups"] = typeof(string) },
+            }),
         CommonDocs.Error(
             "The canaries of a group are not healthy",
             DeploymentErrors.NotHealthy([DeploymentErrors.GroupNotHealthy("g", 0, 1)])));

@@ -10,7 +10,7 @@ internal static class SpellingDocs
         "Nomad ignores unknown fields. This call lists the unknown fields whose names are similar to known ones. It changes nothing.",
         new BodyDoc(
             "The body can have the fields Node, NodePool, Job and Token. Each is an object or a list.",
-            """{"Node": {"NodeClas": "large"}}""")
+            """{"Node": {"NodeClas": "large"}, "NodePool": {}, "Job": {}, "Token": {}}""")
         {
             Fields = SpellingRequest.Fields,
         },

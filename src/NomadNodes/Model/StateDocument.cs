@@ -24,6 +24,9 @@ internal sealed record StateDocument
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Fill { get; init; }
 
+    /// <summary>Gets whether each node is filled, by its position. A node's own Fill takes precedence over <see cref="Fill"/>.</summary>
+    internal IReadOnlyList<bool>? Fills { get; init; }
+
     /// <summary>Gets the fleet of a seed.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SeedFleet? Fleet { get; init; }

@@ -96,7 +96,7 @@ public sealed class NodeEventTests : IDisposable
 
     private async Task RegisterAsync(string pool)
     {
-        var outcome = await _registrar.RegisterAsync([new Node { ID = Id, NodePool = pool }], fill: true);
+        var outcome = await _registrar.RegisterAsync([new Node { ID = Id, NodePool = pool }], fills: [true]);
         Assert.Null(outcome.Error);
     }
 

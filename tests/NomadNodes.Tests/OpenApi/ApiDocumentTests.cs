@@ -155,6 +155,13 @@ public sealed class ApiDocumentTests
     [InlineData("IndexResponse", "Warnings", """{"type":"array","items":{"type":"string"}}""")]
     [InlineData("FleetPlan", "JoinAfter", """{"type":["null","string"]}""")]
     [InlineData("NodesRequest", "ReadyAfter", """{"type":["null","string"]}""")]
+    [InlineData("NodeInput", "Fill", """{"type":["null","boolean"]}""")]
+    [InlineData("NodeInput", "ExtraAttributes", """{"type":["null","object"],"additionalProperties":{"type":["null","string"]}}""")]
+    [InlineData("PutDeploymentPromoteByIdRequest", "Groups", """{"type":"array","items":{"type":"string"}}""")]
+    [InlineData("PutDeploymentAllocationHealthByIdRequest", "UnhealthyAllocationIDs", """{"type":"array","items":{"type":"string"}}""")]
+    [InlineData("PostEmulatorSpellingRequest", "NodePool", """{"type":["null","object"]}""")]
+    [InlineData("PostEmulatorSpellingRequest", "Job", """{"type":["null","object"]}""")]
+    [InlineData("PostEmulatorSpellingRequest", "Token", """{"type":["null","object"]}""")]
     [InlineData("FleetPlan", "Pools", """{"type":"object","additionalProperties":{"type":"number","format":"double"}}""")]
     public void Schema_FollowsFromTheDeclaration(string name, string member, string schema) => Assert.Equal(
         schema,

@@ -195,13 +195,15 @@ internal static class NodeControlDocs
               default `Status` is `initializing`.
             * Each node gets a separate index. The nodes with a `CreateIndex` come first, in the order of that field. The others follow in
               the order of the list.
-            * A single node can also have the field `Fill`. `Fill` gives an address to each of the `HostNetworks` of a node, unless its
-              `NodeResources` have `Networks` or `NodeNetworks`. Networks with the same `CIDR` and `Interface` share one address.
+            * Each node can have its own `Fill`, which takes precedence over that of the request.
+            * `Fill` gives an address to each of the `HostNetworks` of a node, unless its `NodeResources` have `Networks` or `NodeNetworks`.
+              Networks with the same `CIDR` and `Interface` share one address.
+            * If `CpuShares` differs from the total of `Processors`, that total counts, and the response has a warning.
             * The values that `Fill` adds depend only on the ID and the resources of the node. It generates at most 1,024 cores. Numbered
               IDs get different loopback addresses. Among thousands of random IDs, two can get the same address.
-            * If you [register a known node again](add-and-fail-nodes.md#restart-an-agent), it keeps its status, eligibility, drain, events,
-              `CreateIndex`, and the metadata that was set at run time, as in Nomad. Its `SecretID` cannot change. If its machine is off,
-              the machine starts, and the node becomes ready.
+            * If you [register a known node again](add-and-fail-nodes.md#restart-an-agent), the request replaces the whole node. It
+              keeps its status, eligibility, drain, events, `CreateIndex`, and the metadata that was set at run time, as in Nomad. Its
+              `SecretID` cannot change. If its machine is off, the machine starts, and the node becomes ready.
             * The call rejects an ID that is a duplicate or not a UUID, an unknown `Status` or `SchedulingEligibility`, a pool name that is
               `all` or not valid, and null in a list or map of objects.
 

@@ -31,7 +31,7 @@ internal static class NodeControlEndpoints
     }
 
     private static async Task<ControlResult<RegistrationResponse>> RegisterAsync(ControlBody<NodesRequest> body, NodeRegistrar registrar) =>
-        (await registrar.RegisterAsync(body.Value.Nodes, body.Value.Fill, body.Value.Boots)).ToResult(registered =>
+        (await registrar.RegisterAsync(body.Value.Nodes, body.Value.Fills, body.Value.Boots)).ToResult(registered =>
             new RegistrationResponse(registered.Index, registered.Nodes.Select(node => new RegisteredNode(node.ID, node.SecretID))));
 
     private static async Task<ControlResult<NodeAgentResponse>> ShowAsync(NodeId node, NodeAgents agents) =>

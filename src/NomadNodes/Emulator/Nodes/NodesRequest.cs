@@ -6,7 +6,8 @@ namespace NomadNodes.Emulator;
 
 /// <summary>The body of PUT /_emulator/nodes: one node, a list of nodes, or <c>{"Nodes": […], "Fill": true}</c>.</summary>
 /// <param name="Boots">The times of the machines that boot, by the position of their nodes.</param>
-internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool IsAlone = false, IReadOnlyList<BootTimes?>? Boots = null)
+/// <remarks>The API document lists the public properties as fields of the request.</remarks>
+internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadOnlyList<BootTimes?>? Boots = null)
     : IControlRequest<NodesRequest>
 {
     private static readonly string[] Members = [nameof(Nodes), nameof(Fill)];
@@ -15,6 +16,11 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
     /// <summary>Gets the fields of both forms of an object, so also those of a single node.</summary>
     public static IReadOnlyList<string> Fields =>
         [.. Members, .. BootMembers.Names, .. ControlBody.FieldsOf(typeof(Node)), .. ControlBody.FieldsOf(typeof(DocumentNode))];
+
+    /// <summary>Gets whether each node is filled, by its position. A node's own Fill takes precedence over the request's.</summary>
+    internal IReadOnlyList<bool> Fills { get => field ?? [.. Nodes.Select(_ => Fill)]; private init; }
+
+    private bool IsAlone { get; init; }
 
     public static NodesRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors)
     {
@@ -33,7 +39,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
         return request;
     }
 
-    // Most of the time for a long list would be spent on its JsonDocument, which only errors and warnings need.
+    // Most of the time for a long list would be spent on its JsonDocument, which only errors, warnings and rare fields need.
     private static NodesRequest? ReadIfFlawless(ReadOnlyMemory<byte> body) =>
         DocumentText.TryDecode(body, out var text, out _) ? StoredReader.ReadStrictly(text.Span, ReadListOrWrapped) : null;
 
@@ -41,7 +47,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
     {
         if (!reader.IsAt('{'))
         {
-            return DocumentNode.ReadList(ref reader) is { } list ? new NodesRequest(list, false) : null;
+            return IfComplete(DocumentNode.ReadList(ref reader), fill: false);
         }
 
         IReadOnlyList<Node>? nodes = null;
@@ -59,8 +65,11 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
             }
         }
 
-        return nodes is null ? null : new NodesRequest(nodes, fill);
+        return IfComplete(nodes, fill);
     }
+
+    private static NodesRequest? IfComplete(IReadOnlyList<Node>? nodes, bool fill) =>
+        nodes is null || nodes.Any(node => DocumentCpu.NeedsDocument(node, fill)) ? null : new NodesRequest(nodes, fill);
 
     private static NodesRequest? Read(JsonElement root, DocumentErrors errors)
     {
@@ -87,27 +96,37 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
     private static NodesRequest? ReadAlone(JsonElement root, DocumentErrors errors)
     {
         var boot = BootMembers.Read(root, "", errors);
-        var fill = ReadFill(root, errors);
-        var element = BootMembers.Without(root, nameof(Fill));
-        return CheckedJson.Read(element, ModelJson.Default.Node, "", errors) is { } node
-            ? new([DocumentNode.Complete(node, element, "", errors)], fill, IsAlone: true, [boot.TimesOf(node, default, "", errors)])
-            : null;
+        var fill = FillMember.Read(root, "", errors) is true;
+        var element = BootMembers.Without(root);
+        if (CheckedJson.Read(element, ModelJson.Default.Node, "", errors) is not { } read)
+        {
+            return null;
+        }
+
+        var node = DocumentCpu.Complete(DocumentNode.Complete(read, element, "", errors), element, fill, "", errors);
+        return new([node], fill, [boot.TimesOf(node, default, "", errors)]) { IsAlone = true };
     }
 
     private static NodesRequest ReadList(JsonElement list, bool fill, BootMembers ofRequest, DocumentErrors errors)
     {
-        var nodes = DocumentNode.ReadList(BootMembers.Without(list), errors);
+        var nodes = DocumentNode.ReadList(BootMembers.Without(list, FillMember.Name), errors);
         // If a node could not be read, the positions of the others are not known.
-        var boots = nodes.Count < list.GetArrayLength() ? null : list.EnumerateArray()
+        if (nodes.Count < list.GetArrayLength())
+        {
+            return new NodesRequest(nodes, fill);
+        }
+
+        var fills = FillMember.OfNodes(list, fill, errors);
+        var boots = list.EnumerateArray()
             .Select((element, i) => BootMembers.Read(element, $"Nodes[{i}].", errors).TimesOf(nodes[i], ofRequest, $"Nodes[{i}].", errors))
             .ToList();
-        return new NodesRequest(nodes, fill, Boots: boots);
+        return new NodesRequest(DocumentCpu.CompleteAll(nodes, list, fills, errors), fill, boots) { Fills = fills };
     }
 
     private static NodesRequest ReadWrapped(JsonElement root, JsonElement nodes, DocumentErrors errors)
     {
         CheckedJson.RejectOthers(root, [.. Members, .. BootMembers.Names], errors);
-        var fill = ReadFill(root, errors);
+        var fill = FillMember.Read(root, "", errors) is true;
         if (nodes.ValueKind == JsonValueKind.Array)
         {
             return ReadList(nodes, fill, BootMembers.Read(root, "", errors), errors);
@@ -115,16 +134,5 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, bool I
 
         errors.Add("Nodes: is not a list. Use a list, such as [{\"Name\": \"web\"}].");
         return new NodesRequest([], false);
-    }
-
-    private static bool ReadFill(JsonElement root, DocumentErrors errors)
-    {
-        var fill = CheckedJson.FindMember(root, nameof(Fill))?.ValueKind;
-        if (fill is not (null or JsonValueKind.True or JsonValueKind.False))
-        {
-            errors.Add("Fill: is not true or false.");
-        }
-
-        return fill == JsonValueKind.True;
     }
 }

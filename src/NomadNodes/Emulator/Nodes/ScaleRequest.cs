@@ -23,7 +23,7 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         return null;
     }
 
-    /// <summary>Validates the Fleet of a seed by the rules of the call, and adds the ExtraAttributes of its template.</summary>
+    /// <summary>Validates the Fleet of a seed by the rules of the call, and completes its template.</summary>
     public static SeedFleet CompleteSeed(SeedFleet read, JsonElement fleet, DocumentErrors errors)
     {
         var found = new DocumentErrors();
@@ -45,9 +45,24 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         }
 
         errors.AddRange(found.Select(error => $"{nameof(StateDocument.Fleet)}.{error}"));
-        return read.Template is not null && CheckedJson.FindMember(sent, nameof(DocumentNode.ExtraAttributes)) is not null
-            ? read with { Template = read.Template with { Attributes = template.Attributes } }
-            : read;
+        if (read.Template is null)
+        {
+            return read;
+        }
+
+        var complete = CompleteTemplate(read.Template, sent, "Fleet.Template.", errors);
+        var hasExtras = CheckedJson.FindMember(sent, nameof(DocumentNode.ExtraAttributes)) is not null;
+        return read with { Template = hasExtras ? complete with { Attributes = template.Attributes } : complete };
+    }
+
+    private static Node CompleteTemplate(Node template, JsonElement sent, string place, DocumentErrors errors)
+    {
+        if (FillMember.Read(sent, place, errors) is false)
+        {
+            errors.Warn("A fleet is filled", () => $"{place}Fill: was ignored, because the nodes of a fleet are always filled.");
+        }
+
+        return DocumentCpu.Complete(template, sent, fill: true, place, errors);
     }
 
     private static ScaleRequest? Read(JsonElement root, DocumentErrors errors)
@@ -61,7 +76,7 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
         CheckedJson.RejectOthers(root, Members, errors);
         var count = ReadCount(root, errors);
         var sent = FindTemplate(root);
-        var template = ReadTemplate(BootMembers.Without(sent), errors);
+        var template = CompleteTemplate(ReadTemplate(BootMembers.Without(sent), errors), sent, "Template.", errors);
         var boot = BootMembers.Read(sent, "Template.", errors).TimesOf(template, BootMembers.Read(root, "", errors), "Template.", errors);
         return new ScaleRequest(new FleetPlan(count, template, ReadPools(root, template, errors), boot));
     }

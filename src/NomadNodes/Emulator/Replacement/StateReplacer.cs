@@ -67,7 +67,7 @@ internal sealed class StateReplacer(
     {
         var newId = ids.Beside(document);
         // The snapshot is created here and not inside the write, where it would delay other writes.
-        var whole = document.Index is null ? null : ExportedState.ToSnapshot(ExportedStateSecrets.Complete(document, store.Current, newId));
+        var whole = document.Index is null ? null : SeededState.Restore(document, store.Current, newId, mode.Settings);
         return ReplaceAsync(
             ReplacementKind.Import,
             SavedParts.None,

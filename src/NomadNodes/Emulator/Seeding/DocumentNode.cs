@@ -20,7 +20,9 @@ internal sealed class DocumentNode
 
     private const string VersionAttribute = "nomad.version";
 
-    private static readonly string[] Members = [.. typeof(Node).GetCustomAttribute<ReadElsewhereAttribute>()!.Members];
+    // A strict reader must stop at Fill, because a node has no place for its value.
+    private static readonly string[] Members =
+        [.. typeof(Node).GetCustomAttribute<ReadElsewhereAttribute>()!.Members.Except([FillMember.Name])];
 
     /// <summary>The host of HTTPAddr.</summary>
     public string? Address { get; init; }

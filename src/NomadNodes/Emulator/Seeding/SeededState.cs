@@ -29,10 +29,9 @@ internal static class SeededState
         ServerSettings settings,
         OperatorSchedulerConfiguration? scheduler = null)
     {
-        // An exported state is used unchanged, except that missing secrets are generated. This applies to a start and to a reset.
         if (seed.Index is not null)
         {
-            return ExportedState.ToSnapshot(ExportedStateSecrets.Complete(seed, FreshState.Create(previous.Identity), newId));
+            return Restore(seed, FreshState.Create(previous.Identity), newId, settings);
         }
 
         var write = new WriteTransaction(FreshState.Create(previous.Identity, scheduler), clock);
@@ -47,7 +46,7 @@ internal static class SeededState
         {
             NodeRegistration.RegisterDescribed(
                 write,
-                RequestedNode.Complete(write, nodes[at], newId, seed.Fill is true, settings.Integrations, settings.Agent.Release));
+                RequestedNode.Complete(write, nodes[at], newId, IsFilled(seed, at), settings.Integrations, settings.Agent.Release));
         }
 
         foreach (var node in FleetOf(seed.Fleet, newId, settings))
@@ -75,9 +74,21 @@ internal static class SeededState
         return write.ToSnapshot();
     }
 
+    /// <summary>Creates the state of an export. Only missing secrets and nodes that a user has edited are completed.</summary>
+    /// <param name="known">The state whose secrets are kept where the document has none.</param>
+    public static Snapshot Restore(StateDocument exported, Snapshot known, Func<Guid> newId, ServerSettings settings)
+    {
+        var nodes = exported.Nodes?.Select(DocumentCpu.WithTotalOfProcessors).Select((node, at) => IsFilled(exported, at)
+            ? NodeCanonical.Registered(NodeFiller.Fill(node, settings.Integrations, settings.Agent.Release))
+            : node);
+        return ExportedState.ToSnapshot(ExportedStateSecrets.Complete(exported with { Nodes = nodes?.ToList() }, known, newId));
+    }
+
     /// <summary>Adds the default namespace, which the variables of a seed can leave out.</summary>
     public static Variable WithNamespace(Variable variable) =>
         variable.Namespace.Length > 0 ? variable : variable with { Namespace = Namespace.Default };
+
+    private static bool IsFilled(StateDocument document, int position) => document.Fills?[position] ?? document.Fill is true;
 
     private static IEnumerable<Node> FleetOf(SeedFleet? fleet, Func<Guid> newId, ServerSettings settings)
     {

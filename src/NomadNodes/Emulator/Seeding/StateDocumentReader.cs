@@ -81,19 +81,26 @@ internal static class StateDocumentReader
             document = document with { Fleet = ScaleRequest.CompleteSeed(document.Fleet, fleet, errors) };
         }
 
-        if (document.Index is not null)
+        if (document.Index is null)
+        {
+            var jobs = new SeedJobs(document.Namespaces ?? []).Read(root, document.Allocs ?? [], errors);
+            document = document with { Jobs = jobs.Jobs, Allocs = jobs.Allocs };
+        }
+
+        return CompleteNodes(document, root, errors);
+    }
+
+    private static StateDocument CompleteNodes(StateDocument document, JsonElement root, DocumentErrors errors)
+    {
+        // If the document has the member twice, the list that is found here is not the one that was read.
+        if (CheckedJson.FindMember(root, nameof(StateDocument.Nodes)) is not { ValueKind: JsonValueKind.Array } list
+            || document.Nodes?.Count != list.GetArrayLength())
         {
             return document;
         }
 
-        var jobs = new SeedJobs(document.Namespaces ?? []).Read(root, document.Allocs ?? [], errors);
-        return document with
-        {
-            Nodes = document.Nodes is null
-                ? null
-                : DocumentNode.CompleteAll(document.Nodes, CheckedJson.FindMember(root, nameof(StateDocument.Nodes))!.Value, errors),
-            Jobs = jobs.Jobs,
-            Allocs = jobs.Allocs,
-        };
+        var fills = FillMember.OfNodes(list, document.Fill is true, errors);
+        var nodes = document.Index is null ? DocumentNode.CompleteAll(document.Nodes, list, errors) : document.Nodes;
+        return document with { Nodes = DocumentCpu.CompleteAll(nodes, list, fills, errors), Fills = fills };
     }
 }

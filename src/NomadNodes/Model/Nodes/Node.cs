@@ -4,7 +4,7 @@ namespace NomadNodes.Model;
 
 /// <summary>A stored client node. Its JSON has no secret, an additional member Drain, and its members in alphabetical order.</summary>
 [NomadRecord("structs.Node", AlphabeticalJson = true)]
-[ReadElsewhere("Address", "Version", "Drain", "ExtraAttributes")]
+[ReadElsewhere("Address", "Version", "Drain", "ExtraAttributes", "Fill")]
 internal sealed partial record Node
 {
     public string ID { get; init => field = value ?? ""; } = "";

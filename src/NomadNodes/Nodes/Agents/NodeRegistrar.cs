@@ -17,13 +17,16 @@ internal sealed class NodeRegistrar(
 {
     /// <summary>
     /// Registers either all nodes or none in one write. Each node has a separate index (<see cref="RequestedNode.OldestFirst"/>). Required
-    /// values that are missing are generated. If <paramref name="fill"/> is true, so are the other properties of a plausible machine.
-    /// A machine that is off starts.
+    /// values that are missing are generated. A machine that is off starts.
     /// </summary>
+    /// <param name="fills">Whether the other properties of a plausible machine are generated too, by the position of the node.</param>
     /// <param name="boots">The times of the machines that boot, by the position of their nodes.</param>
     /// <param name="restartsAgents">Whether the agents of known nodes have restarted. Otherwise, they only send their nodes again.</param>
     public Task<Outcome<RegisteredNodes>> RegisterAsync(
-        IReadOnlyList<Node> nodes, bool fill = false, IReadOnlyList<BootTimes?>? boots = null, bool restartsAgents = true) =>
+        IReadOnlyList<Node> nodes,
+        IReadOnlyList<bool>? fills = null,
+        IReadOnlyList<BootTimes?>? boots = null,
+        bool restartsAgents = true) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
             var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
@@ -35,7 +38,7 @@ internal sealed class NodeRegistrar(
             {
                 // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
                 // one.
-                var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fill, integrations, release);
+                var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fills?[at] is true, integrations, release);
                 var (key, boot) = (UuidKey.Of(node.ID), boots?[at]);
                 var known = write.Nodes.Find(key);
                 metadata[at] = NodeMetadata.AtRegistration(node, known ?? states.Of(key).AbsentNode, states.Of(key));
