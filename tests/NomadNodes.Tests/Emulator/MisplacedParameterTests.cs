@@ -18,9 +18,6 @@ public sealed partial class MisplacedParameterTests : ServerTest
         "GET /requests", "DELETE /requests", "POST /requests",
     ];
 
-    // The API document lists these names in the schema of a request, but no request has such a field.
-    private static readonly string[] NoFields = ["IsAlone", "Warnings"];
-
     /// <summary>Gets each control endpoint of the API document, as in "PUT /node/{id}/reboot".</summary>
     public static TheoryData<string> Endpoints =>
     [
@@ -35,12 +32,14 @@ public sealed partial class MisplacedParameterTests : ServerTest
     public async Task Endpoint_RejectsItsFields_AndMisspelledParameters_ButNoOtherParameter(string endpoint)
     {
         var operation = OperationOf(endpoint);
-        foreach (var field in FieldsOf(operation).Except(NoFields))
+        foreach (var field in FieldsOf(operation))
         {
-            var name = field.ToUpperInvariant();
-            Assert.Equal(
-                [$$"""{{name}}: is a field of the body, not a parameter. Send it in a JSON body, as in {"{{field}}": …}."""],
-                await ErrorsAsync(endpoint, $"{name}=1"));
+            foreach (var name in SpellingsOf(field))
+            {
+                Assert.Equal(
+                    [$$"""{{name}}: is a field of the body, not a parameter. Send it in a JSON body, as in {"{{field}}": …}."""],
+                    await ErrorsAsync(endpoint, $"{name}=1"));
+            }
         }
 
         foreach (var parameter in ParametersOf(operation))
@@ -84,7 +83,11 @@ public sealed partial class MisplacedParameterTests : ServerTest
     [Theory]
     [InlineData("name=a")]
     [InlineData("Name")]
-    public async Task RemovalOfAllRules_TakesNoName(string query)
+    [InlineData("id=a")]
+    [InlineData("index=1&path=/v1/nodes")]
+    [InlineData("Index=1")]
+    [InlineData("after_write=true")]
+    public async Task RemovalOfAllRules_SelectsNoRule(string query)
     {
         await Server.SendOkAsync("PUT", "/_emulator/faults", """[{"Name": "a", "Status": 500}, {"Name": "b", "Status": 500}]""");
 
@@ -92,6 +95,16 @@ public sealed partial class MisplacedParameterTests : ServerTest
 
         Assert.EndsWith("send DELETE /_emulator/faults/NAME.", error, StringComparison.Ordinal);
         Assert.Equal(2, (await Server.SendOkAsync("GET", "/_emulator/faults")).GetProperty("Faults").GetArrayLength());
+    }
+
+    [Fact]
+    public async Task RemovalOfAllRules_AcceptsOtherParameters()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 500}""");
+
+        var response = await Server.SendOkAsync("DELETE", $"/_emulator/faults?{FromClients}&_=1");
+
+        Assert.Empty(response.GetProperty("Faults").EnumerateArray());
     }
 
     [Theory]
@@ -121,6 +134,11 @@ public sealed partial class MisplacedParameterTests : ServerTest
         schema = schema.TryGetProperty("items", out var items) ? CheckedInDocument.Resolve(items) : schema;
         return schema.TryGetProperty("properties", out var fields) ? fields.EnumerateObject().Select(field => field.Name) : [];
     }
+
+    private static IEnumerable<string> SpellingsOf(string field) =>
+        new[] { JsonNamingPolicy.CamelCase, JsonNamingPolicy.SnakeCaseLower, JsonNamingPolicy.KebabCaseUpper }
+            .Select(policy => policy.ConvertName(field))
+            .Except(["index", "namespace"]);
 
     private static IEnumerable<string> ParametersOf(JsonElement operation) => operation.TryGetProperty("parameters", out var parameters)
         ? parameters.EnumerateArray().Select(CheckedInDocument.Resolve)

@@ -18,6 +18,10 @@ internal static class MisplacedParameters
         group.AddEndpointFilter(static (invocation, next) =>
             ErrorsOf(invocation.HttpContext) is [_, ..] errors ? ValueTask.FromResult<object?>(new ControlError(errors)) : next(invocation));
 
+    /// <summary>Gets the first parameter of a request that is one of the fields in any spelling, or null.</summary>
+    public static string? FindAmong(IQueryCollection query, IReadOnlyList<string> fields) =>
+        query.Keys.Except(AddedByClients).FirstOrDefault(name => FieldNamed(name, fields) is not null);
+
     private static List<string> ErrorsOf(HttpContext context)
     {
         if (!context.Request.QueryString.HasValue || EndpointDocSource.DocOf(context.GetEndpoint()!) is not { } doc)
@@ -33,12 +37,19 @@ internal static class MisplacedParameters
 
     private static string? ErrorOf(string name, List<string> parameters, IReadOnlyList<string> fields)
     {
-        if (fields.FirstOrDefault(field => field.Equals(name, StringComparison.OrdinalIgnoreCase)) is { } field)
+        if (FieldNamed(name, fields) is { } field)
         {
             return $"{name}: is a field of the body, not a parameter. Send it in a JSON body, as in {{\"{field}\": …}}.";
         }
 
         return Suggestion.Nearest(name, parameters) is null ? null : PrintableText.Escape(ControlQuery.DescribeUnknown(name, parameters));
+    }
+
+    // Python's keywords and Nomad's own parameters have underscores, as in no_quorum.
+    private static string? FieldNamed(string name, IReadOnlyList<string> fields)
+    {
+        var letters = string.Concat(name.Split('_', '-'));
+        return fields.FirstOrDefault(field => field.Equals(letters, StringComparison.OrdinalIgnoreCase));
     }
 
     private static IReadOnlyList<string> FieldsOf(BodyDoc? body) =>

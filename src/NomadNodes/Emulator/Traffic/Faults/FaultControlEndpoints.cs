@@ -9,9 +9,6 @@ namespace NomadNodes.Emulator;
 /// <summary>The endpoints that manage fault rules.</summary>
 internal static class FaultControlEndpoints
 {
-    public const string ClearsAll =
-        "name: is not a parameter, because this call removes all rules. To remove one rule, send DELETE /_emulator/faults/NAME.";
-
     public static void MapFaults(this RouteGroupBuilder control)
     {
         var faults = control.MapGroup("/faults");
@@ -22,6 +19,9 @@ internal static class FaultControlEndpoints
         faults.MapDelete("", Clear).Describe(() => FaultDocs.Clear);
         faults.MapDelete("/{id}", Remove).Describe(() => FaultDocs.Remove);
     }
+
+    public static string ClearsAll(string parameter) =>
+        $"{parameter}: is not a parameter, because this call removes all rules. To remove one rule, send DELETE /_emulator/faults/NAME.";
 
     private static ControlResult<FaultList> List(FaultRules rules) => new FaultList(rules.List().Select(FaultView.Of));
 
@@ -60,9 +60,9 @@ internal static class FaultControlEndpoints
 
     private static ControlResult<FaultList> Clear(HttpRequest request, FaultRules rules)
     {
-        if (request.Query.ContainsKey("name"))
+        if (MisplacedParameters.FindAmong(request.Query, ["ID", .. ControlBody.FieldsOf(typeof(FaultRequest))]) is { } parameter)
         {
-            return new ControlError([ClearsAll]);
+            return new ControlError([ClearsAll(parameter)]);
         }
 
         rules.Clear();
