@@ -24,24 +24,24 @@ internal static class DecisionMaker
             return GiveUp(run, plan);
         }
 
-        // Nomad: the blocked evaluations of a system job wait for free resources on their nodes, and not for other nodes.
+        // Nomad: only a full node blocks a system or sysbatch job. Each attempt completes its evaluation, and creates another one.
         var isSystem = run.Eval.Type is JobType.System or JobType.Sysbatch;
-        if (isSystem ? run.FullNodes.Count == 0 : run.Failures.Count == 0)
+        if (isSystem ? run.FirstFullNode is null : run.Failures.Count == 0)
         {
             return Succeed(run, plan);
         }
 
-        if (run.Eval.Status == EvalStatus.Blocked)
+        if (run.Eval.Status == EvalStatus.Blocked && !isSystem)
         {
             return new SchedulingDecision { CreatedEvals = FollowUps(run), Plan = plan, Reblocked = WithClassResults(run, run.Eval) };
         }
 
-        var blocked = BlockedEvals(run);
+        var blocked = Block(run);
         return new SchedulingDecision
         {
-            CreatedEvals = [.. FollowUps(run), .. blocked],
+            CreatedEvals = [.. FollowUps(run), blocked],
             Plan = plan,
-            Completed = Complete(run) with { BlockedEval = isSystem ? "" : blocked[0].ID, FailedTGAllocs = run.Failures },
+            Completed = Complete(run) with { BlockedEval = isSystem ? "" : blocked.ID, FailedTGAllocs = run.Failures },
         };
     }
 
@@ -77,7 +77,7 @@ internal static class DecisionMaker
         List<Evaluation> created = [.. FollowUps(run)];
         if (run.Failures.Count > 0)
         {
-            created.AddRange(BlockedEvals(run));
+            created.Add(Block(run));
         }
 
         var last = FollowUps(run);
@@ -87,7 +87,7 @@ internal static class DecisionMaker
             created.AddRange(last);
         }
 
-        var blocked = Block(run, "") with { TriggeredBy = EvalTrigger.MaxPlanAttempts, StatusDescription = Descriptions.EvalConflicts };
+        var blocked = Block(run) with { TriggeredBy = EvalTrigger.MaxPlanAttempts, StatusDescription = Descriptions.EvalConflicts };
         created.Add(blocked);
         return new SchedulingDecision
         {
@@ -132,11 +132,7 @@ internal static class DecisionMaker
         return AnyValueConverter.ReadValue(ref reader);
     }
 
-    /// <summary>Creates one blocked evaluation for the job. Nomad: a system job has one for each node without free resources.</summary>
-    private static List<Evaluation> BlockedEvals(EvaluationRun run) =>
-        run.FullNodes.Count == 0 ? [Block(run, "")] : run.FullNodes.ConvertAll(node => Block(run, node));
-
-    private static Evaluation Block(EvaluationRun run, string nodeId) => WithClassResults(run, new Evaluation
+    private static Evaluation Block(EvaluationRun run) => WithClassResults(run, new Evaluation
     {
         ID = run.Inputs.NewIdText(),
         Namespace = run.Eval.Namespace,
@@ -145,7 +141,7 @@ internal static class DecisionMaker
         TriggeredBy = EvalTrigger.QueuedAllocs,
         JobID = run.Eval.JobID,
         JobModifyIndex = run.Eval.JobModifyIndex,
-        NodeID = nodeId,
+        NodeID = run.FirstFullNode ?? "",
         Status = EvalStatus.Blocked,
         StatusDescription = Descriptions.EvalBlocked,
         PreviousEval = run.Eval.ID,

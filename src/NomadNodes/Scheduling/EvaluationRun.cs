@@ -47,8 +47,8 @@ internal sealed class EvaluationRun
 
     internal FollowUps? FollowUps { get; }
 
-    /// <summary>Gets the IDs of the nodes without free resources for a system job.</summary>
-    internal List<string> FullNodes { get; } = [];
+    /// <summary>Gets or sets the ID of the first node without free resources for a system or sysbatch job.</summary>
+    internal string? FirstFullNode { get; set; }
 
     internal SortedList<string, ChangeCounts> Changes { get; } = new(StringComparer.Ordinal);
 
@@ -66,7 +66,7 @@ internal sealed class EvaluationRun
     /// <summary>Gets the placement context. It is created when it is first used.</summary>
     internal PlacementContext Context => field ??= MakeContext(Job ?? throw new InvalidOperationException("A purged job places nothing."));
 
-    internal bool HasContext { get; private set; }
+    private bool HasContext { get; set; }
 
     /// <summary>
     /// Nomad: an evaluation that places allocations reports only the groups of these allocations. Other evaluations report all groups.

@@ -47,7 +47,7 @@ internal sealed class IdleSystemJobs
         _results.Remove(job);
         // What happens to an unknown allocation also depends on the time.
         if (IsNodeUpdate(eval)
-            && decision is { Plan: null, CreatedEvals: [], CanceledEvals: [], DependsOnNodeOrder: false, Completed: { } result }
+            && decision is { Plan: null, CreatedEvals: [], CanceledEvals: [], Completed: { } result }
             && state.AllocsOfJob(job).All(alloc => alloc.ClientStatus != AllocClientStatus.Unknown))
         {
             _results[job] = result;

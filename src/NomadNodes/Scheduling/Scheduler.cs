@@ -39,7 +39,7 @@ internal static class Scheduler
             }
         }
 
-        return DecisionMaker.Make(run) with { DependsOnNodeOrder = run.HasContext && run.Context.Feasibility.DependsOnNodeOrder };
+        return DecisionMaker.Make(run);
     }
 }
 

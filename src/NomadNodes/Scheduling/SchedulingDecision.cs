@@ -29,9 +29,6 @@ internal sealed record SchedulingDecision
     /// </summary>
     public Evaluation? Reblocked { get; init; }
 
-    /// <summary>Gets whether another evaluation of the same state may find more nodes, because it shuffles them anew.</summary>
-    public bool DependsOnNodeOrder { get; init; }
-
     /// <summary>Gets whether there is something to write.</summary>
     public bool ChangesState => CreatedEvals.Count > 0 || Plan is not null || Completed is not null || CanceledEvals.Count > 0;
 }

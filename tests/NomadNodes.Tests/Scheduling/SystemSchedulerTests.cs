@@ -169,14 +169,14 @@ public sealed class SystemSchedulerTests
     }
 
     [Fact]
-    public void Process_BlocksForEachFullNode()
+    public void Process_BlocksOnceForAllFullNodes()
     {
         _world.Put(Make.Node(1));
         _world.Put(Make.Node(2));
 
         var decision = _world.Run(_world.Put(Make.Job("agent", JobType.System).WithResources(asked => asked with { MemoryMB = 9000 })));
 
-        Assert.Equal([Make.Node(1).ID, Make.Node(2).ID], decision.CreatedEvals.Select(eval => eval.NodeID).Order());
+        Assert.Contains(Assert.Single(decision.CreatedEvals).NodeID, _world.Nodes.Select(node => node.ID));
         Assert.Equal(2, decision.Completed!.QueuedAllocations!["g"]);
         Assert.Equal(1, decision.Completed.FailedTGAllocs!["g"].CoalescedFailures);
     }

@@ -9,6 +9,7 @@ namespace NomadNodes.Scheduling;
 internal sealed class ConstraintSet
 {
     private readonly List<Constraint> _constraints = [];
+    private readonly Dictionary<string, string?> _unmetByClass = [];
     private readonly OperandCache _operands;
 
     internal ConstraintSet(IEnumerable<Constraint> constraints, OperandCache operands)
@@ -32,6 +33,21 @@ internal sealed class ConstraintSet
     /// Gets the text of the first constraint that the node does not match, in the form of the metrics. Returns null if all match.
     /// </summary>
     internal string? Unmet(Node node)
+    {
+        if (_constraints.Count == 0 || Escapes || node.ComputedClass.Length == 0)
+        {
+            return FindUnmet(node);
+        }
+
+        if (!_unmetByClass.TryGetValue(node.ComputedClass, out var unmet))
+        {
+            _unmetByClass.Add(node.ComputedClass, unmet = FindUnmet(node));
+        }
+
+        return unmet;
+    }
+
+    private string? FindUnmet(Node node)
     {
         foreach (var constraint in _constraints)
         {

@@ -4,8 +4,7 @@ namespace NomadNodes.Scheduling;
 
 internal static class Drivers
 {
-    internal const string MissingText = "missing drivers";
-
+    private const string MissingText = "missing drivers";
     private const string AttributePrefix = "driver.";
 
     internal static string? Missing(HashSet<string> drivers, Node node)

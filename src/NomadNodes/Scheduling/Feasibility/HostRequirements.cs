@@ -37,11 +37,25 @@ internal sealed class HostRequirements
     /// <summary>Gets whether the group requires nothing, like most groups.</summary>
     internal bool IsEmpty => _volumes.Count + _devices.Count + _ports.Count == 0 && _missingCsiVolumes is null && UsesHostNetwork;
 
-    internal string? Missing(Node node) => IsEmpty ? null : FindMissing(node);
+    /// <summary>Gets the device or the network that the node lacks, in the form of the metrics, or null.</summary>
+    internal string? MissingHardware(Node node) => IsEmpty ? null : FindMissingHardware(node);
+
+    internal string? MissingVolume(Node node)
+    {
+        foreach (var volume in _volumes)
+        {
+            if (!HasVolume(node, volume))
+            {
+                return MissingVolumes;
+            }
+        }
+
+        return _missingCsiVolumes;
+    }
 
     private bool UsesHostNetwork => _networkMode is "" or "none" or "host";
 
-    private string? FindMissing(Node node)
+    private string? FindMissingHardware(Node node)
     {
         if (_devices.Exists(device =>
             device.Count > device.Matching(node).Sum(found => found.Instances?.Count(instance => instance.Healthy) ?? 0)))
@@ -61,7 +75,7 @@ internal sealed class HostRequirements
                 : $"invalid host network \"{port.HostNetwork}\" template for port \"{port.Label}\"";
         }
 
-        return _volumes.Exists(volume => !HasVolume(node, volume)) ? MissingVolumes : _missingCsiVolumes;
+        return null;
     }
 
     private static bool HasVolume(Node node, GroupVolume requested) =>

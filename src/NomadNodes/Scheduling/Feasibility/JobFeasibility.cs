@@ -15,7 +15,7 @@ internal sealed class JobFeasibility
     {
         Job = job;
         _constraints = new ConstraintSet(job.Constraints ?? [], Operands);
-        _memo = new ClassMemo(_constraints.Escapes);
+        _memo = new ClassMemo(job, _constraints.Escapes);
     }
 
     internal Job Job { get; }
@@ -25,11 +25,6 @@ internal sealed class JobFeasibility
     internal bool Escapes => _memo.Escapes || _groups.Values.Any(group => group.Memo.Escapes);
 
     internal ClassMemo Memo => _memo;
-
-    /// <summary>Gets or sets whether a node has ruled out its class for a lack that other nodes of the class may not share.</summary>
-    internal bool DependsOnNodeOrder { get; set; }
-
-    internal bool IsOnEveryNode => Job.Type is JobType.System or JobType.Sysbatch;
 
     internal GroupFeasibility Group(TaskGroup group)
     {
@@ -42,20 +37,7 @@ internal sealed class JobFeasibility
     }
 
     /// <summary>Gets the reason why the node does not match the job, in the form of the metrics, or null if it does.</summary>
-    internal string? Infeasible(Node node)
-    {
-        if (_memo.IsEligible(node.ComputedClass) is { } known)
-        {
-            return known ? null : ReasonOfClass(_memo, node);
-        }
-
-        var unmet = _constraints.Unmet(node);
-        _memo.Remember(node.ComputedClass, unmet);
-        return unmet;
-    }
-
-    /// <summary>Gets the reason for a node whose class is known not to match. Nomad: only system jobs repeat the first reason.</summary>
-    internal string ReasonOfClass(ClassMemo memo, Node node) => IsOnEveryNode ? memo.Unmet[node.ComputedClass] : ClassIneligible;
+    internal string? Infeasible(Node node) => _memo.Note(node, _constraints.Unmet(node));
 
     /// <summary>Gets whether any group can run on nodes of each class, or null if no result is known.</summary>
     internal IReadOnlyDictionary<string, bool>? Classes()
@@ -93,7 +75,7 @@ internal sealed class GroupFeasibility
         _drivers = [.. tasks.Select(task => task.Driver)];
         _constraints = new ConstraintSet([.. group.Constraints ?? [], .. tasks.SelectMany(task => task.Constraints ?? [])], job.Operands);
         _host = new HostRequirements(group, job.Operands);
-        Memo = new ClassMemo(_constraints.Escapes);
+        Memo = new ClassMemo(job.Job, _constraints.Escapes);
     }
 
     internal ClassMemo Memo { get; }
@@ -102,73 +84,49 @@ internal sealed class GroupFeasibility
     internal bool DependsOnKindOnly => !_job.Memo.Escapes && !Memo.Escapes && _host.IsEmpty;
 
     /// <summary>Gets the reason why the node does not match, in the form of the metrics, or null if it does.</summary>
-    internal string? Infeasible(Node node)
-    {
-        if (_job.Infeasible(node) is { } reason)
-        {
-            return reason;
-        }
-
-        switch (Memo.IsEligible(node.ComputedClass))
-        {
-            case false:
-                return _job.ReasonOfClass(Memo, node);
-            case true:
-                // The health of drivers, volumes and devices is not part of the computed class, so it is checked for each node.
-                return Drivers.Missing(_drivers, node) ?? _host.Missing(node);
-        }
-
-        var unmet = Drivers.Missing(_drivers, node) ?? _constraints.Unmet(node);
-        if (unmet is null && _host.Missing(node) is { } missing)
-        {
-            unmet = missing;
-            _job.DependsOnNodeOrder = true;
-        }
-
-        if (unmet != Drivers.MissingText || !_job.IsOnEveryNode)
-        {
-            // Nomad: a node whose driver is not healthy does not keep a system job from other nodes of its class.
-            Memo.Remember(node.ComputedClass, unmet);
-        }
-
-        return unmet;
-    }
+    /// <remarks>Nomad: a missing volume leaves the class eligible.</remarks>
+    internal string? Infeasible(Node node) =>
+        _job.Infeasible(node)
+        ?? Memo.Note(node, Drivers.Missing(_drivers, node) ?? _constraints.Unmet(node) ?? _host.MissingHardware(node))
+        ?? _host.MissingVolume(node);
 }
 
 /// <summary>
-/// The results of a set of checks for each computed class. Nomad: all nodes of a class give the same result, so only the first one is
-/// checked. This does not apply if a constraint refers to a <c>unique</c> value.
+/// Records for each computed class whether any of its nodes has passed a set of checks. Nomad judges a class by its first node. That would
+/// hide fitting nodes here, because simulated nodes often share a class, and real agents rarely do.
 /// </summary>
-internal sealed class ClassMemo(bool escapes)
+internal sealed class ClassMemo(Job job, bool escapes)
 {
     private readonly Dictionary<string, bool> _classes = [];
-    private readonly Dictionary<string, string> _unmet = [];
 
     /// <summary>
-    /// Gets whether a constraint refers to a value that differs between nodes of a class, so that the results must not be reused. Nomad:
-    /// the results for eligible classes are still reported.
+    /// Gets whether a constraint refers to a value that differs between nodes of a class. Nomad: only eligible classes are then reported.
     /// </summary>
     internal bool Escapes => escapes;
 
     internal IReadOnlyDictionary<string, bool> Classes => _classes;
 
-    /// <summary>Gets the reason for each class that does not match.</summary>
-    internal IReadOnlyDictionary<string, string> Unmet => _unmet;
-
-    /// <summary>Gets the result for a class, or null if it is not known.</summary>
-    internal bool? IsEligible(string computedClass) => !escapes && _classes.TryGetValue(computedClass, out var eligible) ? eligible : null;
-
-    internal void Remember(string computedClass, string? unmet)
+    /// <summary>Records the result of a node, and returns its reason in the form of the metrics.</summary>
+    /// <remarks><paramref name="unmet"/>: the check that the node has failed, or null.</remarks>
+    internal string? Note(Node node, string? unmet)
     {
-        if (computedClass.Length == 0 || (escapes && unmet is not null))
+        if (node.ComputedClass.Length == 0)
         {
-            return;
+            return unmet;
         }
 
-        _classes[computedClass] = unmet is null;
-        if (unmet is not null)
+        if (unmet is null)
         {
-            _unmet[computedClass] = unmet;
+            _classes[node.ComputedClass] = true;
+            return null;
         }
+
+        if (escapes || _classes.TryAdd(node.ComputedClass, false))
+        {
+            return unmet;
+        }
+
+        // Nomad: only system and sysbatch jobs repeat the reason for the further nodes of an ineligible class.
+        return _classes[node.ComputedClass] || job.Type is JobType.System or JobType.Sysbatch ? unmet : JobFeasibility.ClassIneligible;
     }
 }

@@ -19,7 +19,7 @@ internal sealed class GroupPlacer
     private readonly Preemptor? _preemptor;
     private readonly Dictionary<PlacementNode, Eviction?> _evictions = [];
 
-    private readonly List<Node> _infeasible = [];
+    private readonly List<(Node Node, string Reason)> _infeasible = [];
     private RankedNodes? _feasible;
     private UnrankedNodes? _unranked;
     private MetricsBuilder? _filtered;
@@ -123,22 +123,27 @@ internal sealed class GroupPlacer
         if (_filtered is null)
         {
             _filtered = new MetricsBuilder();
-            Rank(_filtered);
+            Rank();
+            foreach (var (node, reason) in _infeasible)
+            {
+                // A later node can have shown that the class is eligible.
+                _filtered.Filter(node, reason == JobFeasibility.ClassIneligible ? _feasibility.Infeasible(node)! : reason);
+            }
         }
         else if (!_isFilteredFinal)
         {
             _isFilteredFinal = true;
             _filtered = new MetricsBuilder();
-            foreach (var node in _infeasible)
+            foreach (var (node, _) in _infeasible)
             {
-                _filtered.Filter(node, _feasibility.Infeasible(node) ?? JobFeasibility.ClassIneligible);
+                _filtered.Filter(node, _feasibility.Infeasible(node)!);
             }
         }
 
         return _filtered;
     }
 
-    private void Rank(MetricsBuilder filtered)
+    private void Rank()
     {
         _feasible = new RankedNodes(_context.Count, [.. _spread.Properties, .. _distinct.Properties], _context.Changes, Score);
         var unranked = new List<(int Position, NodeRank Rank)>(_context.Count);
@@ -154,8 +159,7 @@ internal sealed class GroupPlacer
 
             if (!isFeasibleKind[kind] && _feasibility.Infeasible(known.Node) is { } reason)
             {
-                _infeasible.Add(known.Node);
-                filtered.Filter(known.Node, reason);
+                _infeasible.Add((known.Node, reason));
                 continue;
             }
 

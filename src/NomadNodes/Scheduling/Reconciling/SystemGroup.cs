@@ -313,11 +313,12 @@ internal sealed class SystemGroup(
             return last.Job?.CreateIndex == job.CreateIndex;
         }
 
-        // Until it fails, a deployment does not replace an allocation that has ended by itself, because each new allocation would continue
-        // the deployment without an end.
+        // An evaluation that the end of an allocation can cause does not replace it, because that would repeat without an end. This holds
+        // for a blocked evaluation, and for that of a deployment until it fails.
+        var mayFollowFromItsEnd = run.Eval.TriggeredBy == EvalTrigger.QueuedAllocs
+            || (run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher && !deployments.HasFailed);
         return last is { IsOverForClient: true, IsServerTerminal: false }
-            && run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher
-            && !deployments.HasFailed
+            && mayFollowFromItsEnd
             && AllocClassifier.IsCurrent(last, job);
     }
 
@@ -427,9 +428,6 @@ internal sealed class SystemGroup(
             ? MetricsBuilder.Coalesce(known, group)
             : metrics with { NodePool = job.NodePool };
         run.Queued[group.Name]++;
-        if (!run.FullNodes.Contains(node.Node.ID))
-        {
-            run.FullNodes.Add(node.Node.ID);
-        }
+        run.FirstFullNode ??= node.Node.ID;
     }
 }

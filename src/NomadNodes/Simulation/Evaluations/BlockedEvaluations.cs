@@ -1,16 +1,17 @@
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Simulation;
 
 /// <summary>
 /// The evaluations that wait for free resources, and the known results for the classes of nodes. Nomad: only the latest one of each job is
-/// kept, or of each node for a system job.
+/// kept.
 /// </summary>
 internal sealed class BlockedEvaluations
 {
     private readonly Dictionary<UuidKey, Evaluation> _blocked = [];
-    private readonly Dictionary<Place, UuidKey> _places = [];
+    private readonly Dictionary<JobKey, UuidKey> _byJob = [];
 
     public int Count => _blocked.Count;
 
@@ -25,8 +26,8 @@ internal sealed class BlockedEvaluations
 
     public void Put(UuidKey id, Evaluation eval)
     {
-        var place = Place.Of(eval);
-        if (_places.TryGetValue(place, out var other) && other != id && !IsNewer(eval, _blocked[other]))
+        var job = JobOf(eval);
+        if (_byJob.TryGetValue(job, out var other) && other != id && !IsNewer(eval, _blocked[other]))
         {
             Superseded.Add(id);
             return;
@@ -37,7 +38,7 @@ internal sealed class BlockedEvaluations
             Superseded.Add(other);
         }
 
-        _places[place] = id;
+        _byJob[job] = id;
         _blocked[id] = eval;
     }
 
@@ -46,39 +47,43 @@ internal sealed class BlockedEvaluations
         Superseded.Remove(id);
         if (_blocked.Remove(id, out var eval))
         {
-            _places.Remove(Place.Of(eval));
+            _byJob.Remove(JobOf(eval));
         }
     }
 
     public void Clear()
     {
         _blocked.Clear();
-        _places.Clear();
+        _byJob.Clear();
         Superseded.Clear();
     }
 
     /// <summary>
     /// Gets the evaluations for which one of the nodes may have free resources. Nomad: classes that are known to be ineligible are skipped,
-    /// unless the constraints of the job refer to unique values. An evaluation of a system job waits only for its node.
+    /// unless the constraints of the job refer to unique values.
     /// </summary>
-    /// <param name="nodes">The nodes that have become usable or have more free resources.</param>
-    /// <param name="classes">The computed classes of these nodes.</param>
-    public IEnumerable<(UuidKey Id, Evaluation Eval)> For(IReadOnlySet<UuidKey> nodes, IReadOnlySet<string> classes) => _blocked
-        .Where(one =>
-            one.Value.NodeID.Length > 0
-                ? nodes.Contains(UuidKey.Of(one.Value.NodeID))
-                : classes.Any(computedClass => MaySuit(one.Value, computedClass)))
+    /// <remarks><paramref name="nodes"/>: the nodes that have become usable, have changed, or have more free resources.</remarks>
+    public IEnumerable<(UuidKey Id, Evaluation Eval)> For(List<Node> nodes, Snapshot state) => _blocked
+        .Where(one => nodes.Exists(node => MaySuit(one.Value, node.ComputedClass)) || HasFeasibleNode(one.Value, nodes, state))
         .Select(one => (one.Key, one.Value));
 
     private static bool MaySuit(Evaluation eval, string computedClass) =>
         eval.EscapedComputedClass || eval.ClassEligibility?.GetValueOrDefault(computedClass, true) != false;
 
+    // A node can have a driver, a device or a network that all other nodes of its class have lacked.
+    private static bool HasFeasibleNode(Evaluation eval, List<Node> nodes, Snapshot state)
+    {
+        if (state.Jobs.Find(JobOf(eval))?.Record is not { TaskGroups: { } groups } job)
+        {
+            return false;
+        }
+
+        var feasibility = new JobFeasibility(job);
+        return groups.Select(feasibility.Group).Any(group => nodes.Exists(node => group.Infeasible(node) is null));
+    }
+
     private static bool IsNewer(Evaluation one, Evaluation other) =>
         one.CreateIndex != other.CreateIndex ? one.CreateIndex > other.CreateIndex : string.CompareOrdinal(one.ID, other.ID) > 0;
 
-    /// <param name="NodeId">The ID of the node for a system job, or an empty string.</param>
-    private readonly record struct Place(JobKey Job, string NodeId)
-    {
-        public static Place Of(Evaluation eval) => new(new JobKey(eval.Namespace, eval.JobID), eval.NodeID);
-    }
+    private static JobKey JobOf(Evaluation eval) => new(eval.Namespace, eval.JobID);
 }

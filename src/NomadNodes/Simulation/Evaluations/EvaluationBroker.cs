@@ -156,14 +156,12 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
 
     private void Unblock(Snapshot snapshot)
     {
-        HashSet<UuidKey> nodes = [];
-        HashSet<string> classes = [];
+        List<Node> nodes = [];
         foreach (var id in _changedNodes)
         {
-            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record) is { } computedClass)
+            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record) is { } node)
             {
-                nodes.Add(id);
-                classes.Add(computedClass);
+                nodes.Add(node);
             }
         }
 
@@ -172,8 +170,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
         {
             if (snapshot.Nodes.Find(id)?.Record is { } node)
             {
-                nodes.Add(id);
-                classes.Add(node.ComputedClass);
+                nodes.Add(node);
             }
         }
 
@@ -183,7 +180,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
             return;
         }
 
-        foreach (var (id, eval) in _blocked.For(nodes, classes))
+        foreach (var (id, eval) in _blocked.For(nodes, snapshot))
         {
             SetReady(id, eval);
         }
@@ -262,10 +259,10 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
         eval is { Status: EvalStatus.Pending, DelayedUntil: null } && _takenAt is not null ? eval.ModifyIndex : _takenAt;
 }
 
-/// <summary>The ready nodes with their classes and resources. Later versions are compared with them to find new room.</summary>
+/// <summary>The ready nodes. Later versions are compared with them to find new room.</summary>
 internal sealed class ReadyNodes
 {
-    private readonly Dictionary<UuidKey, (string Class, Amount Room, bool IsUsable)> _known = [];
+    private readonly Dictionary<UuidKey, Node> _known = [];
 
     public void Reset(Snapshot snapshot)
     {
@@ -277,10 +274,10 @@ internal sealed class ReadyNodes
     }
 
     /// <summary>
-    /// Returns the class of a node that has become usable or has changed its class or size, and otherwise null. Nomad: a node that becomes
-    /// ready counts even if it is ineligible.
+    /// Returns a node that has become usable or may offer more than before, and otherwise null. Nomad: a node that becomes ready counts
+    /// even if it is ineligible.
     /// </summary>
-    public string? Check(UuidKey id, Node? node)
+    public Node? Check(UuidKey id, Node? node)
     {
         if (node is not { Status: NodeStatus.Ready })
         {
@@ -288,9 +285,20 @@ internal sealed class ReadyNodes
             return null;
         }
 
-        var current = (node.ComputedClass, NodeCapacity.RoomOf(node), IsUsable: CandidateNodes.IsUsable(node));
-        var mayHaveRoom = !_known.TryGetValue(id, out var known) || (current.IsUsable && known != current);
-        _known[id] = current;
-        return mayHaveRoom ? node.ComputedClass : null;
+        var mayHaveRoom = !_known.TryGetValue(id, out var known) || (CandidateNodes.IsUsable(node) && !OffersTheSame(known, node));
+        _known[id] = node;
+        return mayHaveRoom ? node : null;
     }
+
+    // Collections are compared by reference. A registration replaces them, and Nomad wakes blocked evaluations for each registration.
+    private static bool OffersTheSame(Node known, Node node) =>
+        CandidateNodes.IsUsable(known)
+        && known.ComputedClass == node.ComputedClass
+        && known.NodeMaxAllocs == node.NodeMaxAllocs
+        && known.NodeResources == node.NodeResources
+        && known.ReservedResources == node.ReservedResources
+        && ReferenceEquals(known.Attributes, node.Attributes)
+        && ReferenceEquals(known.Meta, node.Meta)
+        && ReferenceEquals(known.Drivers, node.Drivers)
+        && ReferenceEquals(known.HostVolumes, node.HostVolumes);
 }
