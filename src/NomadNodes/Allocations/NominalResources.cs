@@ -30,7 +30,7 @@ internal sealed class NominalResources(Node node, NodePorts ports)
 
     private Resources TaskResources(JobTask task)
     {
-        var requested = task.Resources ?? Resources.Empty;
+        var requested = GroupResources.GrantedTo(task);
         return requested with { Networks = Networks(requested.Networks, Host.Device, Host.IP) };
     }
 

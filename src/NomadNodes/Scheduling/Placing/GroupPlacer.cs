@@ -167,7 +167,7 @@ internal sealed class GroupPlacer
             if (!_feasible.HasProperties && _context.UntouchedUsageAt(position) is { } usage
                 && Fit.Exhausted(Resources, known.Capacity, usage) is null)
             {
-                var score = new NodeScore { Binpack = Binpack(known.Capacity, usage.Used), Affinity = _affinity.Of(known.Node) };
+                var score = new NodeScore { Binpack = Binpack(known.Capacity, usage, usage.Used), Affinity = _affinity.Of(known.Node) };
                 unranked.Add((position, new NodeRank(score.Norm, position)));
             }
             else
@@ -225,10 +225,10 @@ internal sealed class GroupPlacer
     }
 
     private double Binpack(PlacementNode node, Eviction? eviction) =>
-        (eviction is null ? node.Usage.Used : eviction.Used) is { } used ? Binpack(node.Capacity, used) : 0;
+        (eviction is null ? node.Usage.Used : eviction.Used) is { } used ? Binpack(node.Capacity, node.Usage, used) : 0;
 
-    private double Binpack(NodeCapacity capacity, Amount used) =>
-        BinpackScore.Of(used + Resources.On(capacity), capacity.Room, _context.Configuration.SpreadsLoad);
+    private double Binpack(NodeCapacity capacity, NodeUsage usage, Amount used) =>
+        BinpackScore.Of(used + Resources.On(capacity, usage), capacity.Room, _context.Configuration.SpreadsLoad);
 }
 
 /// <summary>The placers of an evaluation, one for each group and version.</summary>

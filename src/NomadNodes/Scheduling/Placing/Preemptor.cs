@@ -81,7 +81,7 @@ internal sealed class Preemptor(EvaluationRun run, GroupResources resources)
     /// </summary>
     private List<Allocation>? BySize(PlacementNode node, IEnumerable<Allocation> candidates)
     {
-        var wanted = resources.On(node.Capacity);
+        var wanted = resources.On(node.Capacity, node.Usage);
         return TakeUntil(node, ClosestFirst(candidates, wanted), Fits) is { } enough
             ? TakeUntil(node, enough.OrderByDescending(alloc => Distance(wanted, alloc)), Fits)
             : null;

@@ -11,7 +11,7 @@ internal readonly record struct Amount(long Cpu, long Memory, long Disk)
     public static Amount operator -(Amount left, Amount right) =>
         new(left.Cpu - right.Cpu, left.Memory - right.Memory, left.Disk - right.Disk);
 
-    /// <summary>Gets the maximum resources that an allocation uses at one time.</summary>
+    /// <summary>Gets the maximum resources that an allocation uses at one time. Nomad: reserved cores count in every phase.</summary>
     internal static Amount Of(Allocation alloc)
     {
         if (alloc.AllocatedResources is not { } held)
@@ -20,12 +20,16 @@ internal readonly record struct Amount(long Cpu, long Memory, long Disk)
         }
 
         var phases = new PhaseSum();
+        var always = new Amount(0, 0, held.Shared.DiskMB);
         foreach (var (name, task) in held.Tasks ?? EmptyTasks)
         {
-            phases.Add(held.TaskLifecycles?.GetValueOrDefault(name), new Amount(task.Cpu.CpuShares, task.Memory.MemoryMB, 0));
+            var hasCores = task.Cpu.ReservedCores is { Count: > 0 };
+            always += new Amount(hasCores ? task.Cpu.CpuShares : 0, 0, 0);
+            phases.Add(
+                held.TaskLifecycles?.GetValueOrDefault(name), new Amount(hasCores ? 0 : task.Cpu.CpuShares, task.Memory.MemoryMB, 0));
         }
 
-        return phases.Total() + new Amount(0, 0, held.Shared.DiskMB);
+        return phases.Total() + always;
     }
 
     internal static Amount Max(Amount left, Amount right) =>
@@ -34,7 +38,7 @@ internal readonly record struct Amount(long Cpu, long Memory, long Disk)
     private static readonly Dictionary<string, AllocatedTaskResources> EmptyTasks = [];
 
     // A sum of two large numbers that became negative would fit everywhere.
-    private static long Sum(long left, long right) => left > 0 && right > long.MaxValue - left ? long.MaxValue : left + right;
+    internal static long Sum(long left, long right) => left > 0 && right > long.MaxValue - left ? long.MaxValue : left + right;
 }
 
 /// <summary>

@@ -17,13 +17,11 @@ internal static class Fit
     internal static string? Exhausted(GroupResources resources, NodeCapacity capacity, NodeUsage usage) =>
         (usage.HasPortCollision ? "network: port collision" : ExhaustedPorts(resources, capacity, usage))
         ?? (resources.Devices.Count > 0 ? ExhaustedDevices(resources, capacity.Node, usage) : null)
-        ?? (resources.Cores > 0 && resources.Cores > FreeCores(capacity, usage) ? "cores" : null)
+        ?? (resources.Cores > 0 && resources.Cores > capacity.FreeCores(usage).Count() ? "cores" : null)
         ?? (usage.Allocs >= capacity.MaxAllocs ? Allocs : null)
-        ?? ExhaustedRoom(usage.Used + resources.On(capacity), capacity.Room);
+        ?? ExhaustedRoom(usage.Used + resources.On(capacity, usage), capacity.Room);
 
     internal static string? Exhausted(GroupResources resources, PlacementNode node) => Exhausted(resources, node.Capacity, node.Usage);
-
-    private static int FreeCores(NodeCapacity capacity, NodeUsage usage) => capacity.Cores.Count(core => !usage.Cores.Contains(core));
 
     private static string? ExhaustedRoom(Amount needed, Amount room)
     {

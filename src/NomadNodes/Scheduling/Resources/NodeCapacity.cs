@@ -14,7 +14,6 @@ internal sealed class NodeCapacity
         Node = node;
         var has = node.NodeResources;
         Room = RoomOf(node);
-        MhzPerCore = has is { Cpu.TotalCpuCores: > 0 } ? has.Cpu.CpuShares / has.Cpu.TotalCpuCores : 0;
         MaxAllocs = node.NodeMaxAllocs > 0 ? node.NodeMaxAllocs : long.MaxValue;
         MinDynamicPort = has is { MinDynamicPort: > 0 } ? (int)Math.Min(has.MinDynamicPort, ushort.MaxValue) : DefaultMinDynamicPort;
         MaxDynamicPort = has is { MaxDynamicPort: > 0 } ? (int)Math.Min(has.MaxDynamicPort, ushort.MaxValue) : DefaultMaxDynamicPort;
@@ -32,10 +31,12 @@ internal sealed class NodeCapacity
     }
 
     /// <summary>Gets the cores that tasks can reserve. Like the ports, they are collected on first use: few jobs need them.</summary>
-    internal IReadOnlyList<ushort> Cores =>
+    private IReadOnlyList<ushort> Cores =>
         field ??= [.. (Node.NodeResources?.Cpu.ReservableCpuCores ?? []).Except(Node.ReservedResources?.Cpu.ReservedCpuCores ?? [])];
 
-    internal long MhzPerCore { get; }
+    private Dictionary<int, long> CoreSpeeds => field ??= (Node.NodeResources?.Processors.Topology?.Cores ?? [])
+        .DistinctBy(core => core.ID)
+        .ToDictionary(core => (int)core.ID, core => long.CreateSaturating(core.Speed));
 
     internal long MaxAllocs { get; }
 
@@ -52,6 +53,15 @@ internal sealed class NodeCapacity
         .Where(address => address.ReservedPorts.Length > 0)
         .GroupBy(address => address.Address, address => address.ReservedPorts)
         .ToDictionary(texts => texts.Key, texts => Parse(string.Join(',', texts)));
+
+    internal IEnumerable<int> FreeCores(NodeUsage usage) => Cores.Select(core => (int)core).Where(core => !usage.Cores.Contains(core));
+
+    /// <summary>Gets the MHz of some cores together. Without a topology, all cores have an equal share.</summary>
+    internal long SpeedOf(IEnumerable<int> cores)
+    {
+        var share = Node.NodeResources?.Cpu is { TotalCpuCores: > 0 } cpu ? cpu.CpuShares / cpu.TotalCpuCores : 0;
+        return cores.Select(core => CoreSpeeds.GetValueOrDefault(core, share)).Aggregate(0L, Amount.Sum);
+    }
 
     /// <summary>Gets the addresses on which a port can be. Nomad: the port of a task ignores its host network.</summary>
     internal List<string> AddressesOf(RequestedPort request) => request.Task.Length == 0

@@ -9,18 +9,19 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
     {
         var ports = PortOffer.Take(resources, node, random);
         var devices = new HashSet<string>(node.Usage.Devices.Held);
-        var cores = resources.Cores > 0 ? new Queue<ushort>(node.Capacity.Cores.Where(core => !node.Usage.Cores.Contains(core))) : null;
+        var cores = resources.Cores > 0 ? new Queue<int>(node.Capacity.FreeCores(node.Usage)) : null;
         var allocated = new Dictionary<string, AllocatedTaskResources>();
         var lifecycles = new Dictionary<string, TaskLifecycleConfig?>();
         var perTask = new Dictionary<string, Resources>();
         foreach (var task in group.Tasks ?? [])
         {
-            var requested = task.Resources ?? Resources.Empty;
-            var shares = requested.Cores > 0 ? requested.Cores * node.Capacity.MhzPerCore : requested.CPU;
+            var requested = GroupResources.GrantedTo(task);
+            var taken = TakeCores(cores, requested.Cores);
+            var shares = taken is null ? requested.CPU : node.Capacity.SpeedOf(taken);
             var networks = ports.Networks(task.Name, requested.Networks);
             allocated[task.Name] = new AllocatedTaskResources
             {
-                Cpu = new AllocatedCpuResources { CpuShares = shares, ReservedCores = TakeCores(cores, requested.Cores) },
+                Cpu = new AllocatedCpuResources { CpuShares = shares, ReservedCores = taken },
                 Memory = new AllocatedMemoryResources
                 {
                     MemoryMB = requested.MemoryMB,
@@ -81,9 +82,9 @@ internal sealed record ResourceOffer(AllocatedResources Allocated, Dictionary<st
         return all.Count > 0 ? all : null;
     }
 
-    private static List<int>? TakeCores(Queue<ushort>? free, long count)
+    private static List<int>? TakeCores(Queue<int>? free, long count)
     {
-        if (free is null || count == 0)
+        if (free is null || count <= 0)
         {
             return null;
         }
