@@ -1,4 +1,3 @@
-using System.Globalization;
 using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
@@ -33,25 +32,16 @@ internal sealed class DeviceRequest(string task, RequestedDevice wanted, Operand
     }
 
     private bool Meets(NodeDeviceResource device, Constraint constraint) =>
-        Operators.Holds(constraint.Operand, Resolve(constraint.LTarget, device), Resolve(constraint.RTarget, device), operands);
+        DeviceValue.Holds(constraint.Operand, Resolve(constraint.LTarget, device), Resolve(constraint.RTarget, device), operands);
 
-    private static string? Resolve(string target, NodeDeviceResource device) => target switch
+    private static DeviceValue? Resolve(string target, NodeDeviceResource device) => target switch
     {
-        "${device.model}" => device.Name,
-        "${device.vendor}" => device.Vendor,
-        "${device.type}" => device.Type,
-        _ when !target.StartsWith("${", StringComparison.Ordinal) => target,
+        "${device.model}" => new DeviceValue.Text(device.Name),
+        "${device.vendor}" => new DeviceValue.Text(device.Vendor),
+        "${device.type}" => new DeviceValue.Text(device.Type),
+        _ when !target.StartsWith("${", StringComparison.Ordinal) => DeviceValue.Parse(target),
         _ when target.StartsWith(Attribute, StringComparison.Ordinal) && target.EndsWith('}') =>
-            Text(device.Attributes?.GetValueOrDefault(target[Attribute.Length..^1])),
-        _ => null,
-    };
-
-    private static string? Text(DeviceAttribute? value) => value switch
-    {
-        { String: { } text } => text,
-        { Int: { } number } => number.ToString(CultureInfo.InvariantCulture),
-        { Float: { } number } => number.ToString(CultureInfo.InvariantCulture),
-        { Bool: { } flag } => flag ? "true" : "false",
+            DeviceValue.Of(device.Attributes?.GetValueOrDefault(target[Attribute.Length..^1])),
         _ => null,
     };
 }
