@@ -4,7 +4,7 @@ using NomadNodes.Scheduling;
 
 namespace NomadNodes.Jobs;
 
-/// <summary>Constraints, affinities and spreads of a job, a group or a task.</summary>
+/// <summary>Constraints, affinities and spreads of a job, a group, a task or a device.</summary>
 internal static class PlacementValidation
 {
     private const long LargestWeight = 100;
@@ -30,11 +30,26 @@ internal static class PlacementValidation
             return;
         }
 
+        AddEachAffinity(errors, affinities);
+    }
+
+    public static void AddDeviceRules(ValidationErrors errors, RequestedDevice device)
+    {
         var number = 0;
-        foreach (var affinity in affinities ?? [])
+        foreach (var constraint in device.Constraints ?? [])
         {
-            errors.AddFrame($"Affinity {++number} validation failed", Validate(affinity));
+            var title = $"Constraint {++number} validation failed";
+            if (constraint.Operand is Operators.DistinctHosts or Operators.DistinctProperty)
+            {
+                errors.Add($"{title}: using unsupported operand {GoText.Quote(constraint.Operand)}");
+            }
+            else
+            {
+                errors.AddFrame(title, Validate(constraint));
+            }
         }
+
+        AddEachAffinity(errors, device.Affinities);
     }
 
     /// <inheritdoc cref="AddAffinities"/>
@@ -53,6 +68,15 @@ internal static class PlacementValidation
         }
     }
 
+    private static void AddEachAffinity(ValidationErrors errors, IReadOnlyList<Affinity>? affinities)
+    {
+        var number = 0;
+        foreach (var affinity in affinities ?? [])
+        {
+            errors.AddFrame($"Affinity {++number} validation failed", Validate(affinity));
+        }
+    }
+
     private static ValidationErrors Validate(Constraint constraint)
     {
         var errors = new ValidationErrors();
@@ -62,7 +86,11 @@ internal static class PlacementValidation
         {
             AddAllowedCount(errors, constraint.RTarget);
         }
-        else if (operand != Operators.DistinctHosts && !AddOperand(errors, operand, constraint.RTarget))
+        else if (operand is "is_set" or "is_not_set")
+        {
+            errors.AddIf(constraint.RTarget.Length > 0, $"Operator {GoText.Quote(operand)} does not support an RTarget");
+        }
+        else if (operand != Operators.DistinctHosts && !AddOperand(errors, operand, constraint.RTarget, isAffinity: false))
         {
             errors.Add($"Unknown constraint type {GoText.Quote(operand)}");
         }
@@ -80,7 +108,7 @@ internal static class PlacementValidation
         var errors = new ValidationErrors();
         errors.AddIf(affinity.Operand.Length == 0, "Missing affinity operand");
         errors.AddIf(
-            !AddOperand(errors, affinity.Operand, affinity.RTarget),
+            !AddOperand(errors, affinity.Operand, affinity.RTarget, isAffinity: true),
             $"Unknown affinity operator {GoText.Quote(affinity.Operand)}");
         errors.AddIf(affinity.LTarget.Length == 0, "No LTarget provided but is required");
         errors.AddIf(affinity.Weight == 0, "Affinity weight cannot be zero");
@@ -108,18 +136,18 @@ internal static class PlacementValidation
 
     /// <summary>Adds what is wrong with the value that an operator compares with.</summary>
     /// <returns>False: the operator is not known.</returns>
-    private static bool AddOperand(ValidationErrors errors, string operand, string value)
+    private static bool AddOperand(ValidationErrors errors, string operand, string value, bool isAffinity)
     {
+        var block = isAffinity ? "affinity" : "constraint";
         switch (operand)
         {
             case "=" or "==" or "is" or "!=" or "not" or "<" or "<=" or ">" or ">=":
                 errors.AddIf(value.Length == 0, $"Operator {GoText.Quote(operand)} requires an RTarget");
                 return true;
-            case "is_set" or "is_not_set":
-                errors.AddIf(value.Length > 0, $"Operator {GoText.Quote(operand)} does not support an RTarget");
-                return true;
             case "set_contains" or "set_contains_all" or "set_contains_any":
-                errors.AddIf(value.Length == 0, "Set contains constraint requires an RTarget");
+                errors.AddIf(
+                    value.Length == 0,
+                    isAffinity ? "Set contains operators require an RTarget" : "Set contains constraint requires an RTarget");
                 return true;
             case "regexp":
                 errors.AddIf(
@@ -129,12 +157,12 @@ internal static class PlacementValidation
             case "version":
                 errors.AddIf(
                     VersionConstraint.FirstMalformed(value, strict: false) is not null,
-                    $"Version constraint is invalid: malformed constraint: {VersionConstraint.FirstMalformed(value, strict: false)}");
+                    $"Version {block} is invalid: malformed constraint: {VersionConstraint.FirstMalformed(value, strict: false)}");
                 return true;
             case "semver":
                 errors.AddIf(
                     VersionConstraint.FirstMalformed(value, strict: true) is not null,
-                    $"Semver constraint is invalid: Malformed constraint: {VersionConstraint.FirstMalformed(value, strict: true)}");
+                    $"Semver {block} is invalid: Malformed constraint: {VersionConstraint.FirstMalformed(value, strict: true)}");
                 return true;
             default:
                 return false;

@@ -29,6 +29,7 @@ internal static class ResourceValidation
             inner.AddIf(
                 device.Name.Length == 0,
                 "device name must be given as one of the following: type, vendor/type, or vendor/type/name");
+            PlacementValidation.AddDeviceRules(inner, device);
             errors.AddFrame($"device {++number} failed validation", inner);
         }
 
