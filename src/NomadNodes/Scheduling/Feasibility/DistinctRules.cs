@@ -17,8 +17,10 @@ internal sealed class DistinctRules
         _group = group.Name;
         _presence = presence;
         var own = (group.Constraints ?? []).Concat((group.Tasks ?? []).SelectMany(task => task.Constraints ?? [])).ToList();
-        _jobHosts = (job.Constraints ?? []).Any(IsDistinctHosts);
-        _groupHosts = own.Exists(IsDistinctHosts);
+        // Nomad: system and sysbatch jobs ignore distinct_hosts.
+        var choosesNodes = job.Type is not (JobType.System or JobType.Sysbatch);
+        _jobHosts = choosesNodes && (job.Constraints ?? []).Any(IsDistinctHosts);
+        _groupHosts = choosesNodes && own.Exists(IsDistinctHosts);
         AddProperties(job.Constraints ?? [], null, findNode);
         AddProperties(own, group.Name, findNode);
     }
@@ -72,8 +74,9 @@ internal sealed class DistinctRules
         && _properties.TrueForAll(
             property => Target.Resolve(property.Counts.Target, node) is { } value && property.Counts.Of(value) <= property.Limit);
 
+    /// <summary>Nomad: a value that is not a boolean leaves the rule on.</summary>
     private static bool IsDistinctHosts(Constraint constraint) =>
-        constraint.Operand == Operators.DistinctHosts && !constraint.RTarget.Equals("false", StringComparison.OrdinalIgnoreCase);
+        constraint.Operand == Operators.DistinctHosts && (!GoBool.TryParse(constraint.RTarget, out var isOn, out _) || isOn);
 
     private void AddProperties(IEnumerable<Constraint> constraints, string? group, Func<string, Node?> findNode)
     {
