@@ -105,8 +105,8 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
                     / (double)affinities.Sum(one => Math.Abs(one.Weight)));
         }
 
-        scores.AddRange((job.Spreads ?? []).Select(spread => Spread(spread, node, group)));
-        return scores[0] + scores.Skip(1).Sum() is var sum ? sum / (1 + scores.Skip(1).Count(score => score != 0)) : 0;
+        scores.AddRange((job.Spreads ?? []).Select(spread => Spread(spread, node, group)).Where(score => score != 0));
+        return scores.Average();
     }
 
     private double Binpack(Node node, TaskGroup group)
@@ -139,6 +139,12 @@ internal sealed class NaiveScheduler(IReadOnlyCollection<Node> nodes, IEnumerabl
                 : there == 0 ? 1
                 : there > used.Min() ? (used.Min() - there) / (double)used.Min()
                 : used.Max() > there ? (used.Max() - there) / (double)there : -1;
+        }
+
+        var named = spread.SpreadTarget.Select(target => target.Value).ToList();
+        if (!named.Contains(here))
+        {
+            there = CountOn(other => Value(spread.Attribute, other) is { } value && !named.Contains(value));
         }
 
         var percent = spread.SpreadTarget.FirstOrDefault(target => target.Value == here)?.Percent

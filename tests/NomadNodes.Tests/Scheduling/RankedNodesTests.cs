@@ -1,3 +1,4 @@
+using NomadNodes.Model;
 using NomadNodes.Scheduling;
 
 namespace NomadNodes.Tests.Scheduling;
@@ -83,7 +84,8 @@ public sealed class RankedNodesTests
 
     private RankedNodes Rank(string property)
     {
-        var ranked = new RankedNodes(_nodes.Length, [_presence.Count(property, null, id => id)], _changes, node =>
+        var counts = _presence.Count(node => Target.Resolve(property, node), null, id => new Node { ID = id });
+        var ranked = new RankedNodes(_nodes.Length, [counts], _changes, node =>
         {
             _scored.Add(node.Node.Node.ID);
             node.Score.Binpack = node.Position / 1_000.0;

@@ -85,6 +85,7 @@ internal static class VersionRules
     public const ApiVersion NodeEvaluationsHaveNoPlanDetails = V1_6 | V1_7 | V1_9;
 
     // The allocations of a node.
+    public const ApiVersion UnmetAffinitiesHaveNoScore = V1_6 | V1_7 | V1_9;
     public const ApiVersion DrainedBatchIsReplaced = V1_6 | V1_7 | V1_9;
     public const ApiVersion NextEvaluationReplacesDrainedBatch = V1_11;
     public const ApiVersion StoppedBatchCountsAsFinished = V1_6 | V1_7 | V1_9;

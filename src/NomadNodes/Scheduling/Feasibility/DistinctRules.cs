@@ -10,7 +10,7 @@ internal sealed class DistinctRules
     private readonly JobPresence _presence;
     private readonly bool _jobHosts;
     private readonly bool _groupHosts;
-    private readonly List<(PropertyCounts Counts, int Limit)> _properties = [];
+    private readonly List<(string Target, PropertyCounts Counts, int Limit)> _properties = [];
 
     internal DistinctRules(Job job, TaskGroup group, JobPresence presence, Func<string, Node?> findNode)
     {
@@ -50,17 +50,17 @@ internal sealed class DistinctRules
     /// <summary>Like <see cref="Broken"/>, for the rules that also depend on other nodes.</summary>
     internal string? BrokenProperty(Node node)
     {
-        foreach (var (counts, limit) in _properties)
+        foreach (var (target, counts, limit) in _properties)
         {
-            if (Target.Resolve(counts.Target, node) is not { } value)
+            if (counts.ValueOf(node) is not { } value)
             {
-                return $"missing property \"{counts.Target}\"";
+                return $"missing property \"{target}\"";
             }
 
             var used = counts.Of(value);
             if (used >= limit)
             {
-                return string.Create(CultureInfo.InvariantCulture, $"distinct_property: {counts.Target}={value} used by {used} allocs");
+                return string.Create(CultureInfo.InvariantCulture, $"distinct_property: {target}={value} used by {used} allocs");
             }
         }
 
@@ -71,8 +71,7 @@ internal sealed class DistinctRules
     internal bool LetStay(Node node) =>
         !(_jobHosts && _presence.OnNode(node.ID) > 1)
         && !(_groupHosts && _presence.OnNode(node.ID, _group) > 1)
-        && _properties.TrueForAll(
-            property => Target.Resolve(property.Counts.Target, node) is { } value && property.Counts.Of(value) <= property.Limit);
+        && _properties.TrueForAll(property => property.Counts.ValueOf(node) is { } value && property.Counts.Of(value) <= property.Limit);
 
     /// <summary>Nomad: a value that is not a boolean leaves the rule on.</summary>
     private static bool IsDistinctHosts(Constraint constraint) =>
@@ -91,7 +90,7 @@ internal sealed class DistinctRules
             var limit = int.TryParse(constraint.RTarget, NumberStyles.None, CultureInfo.InvariantCulture, out var given) && given > 0
                 ? given
                 : 1;
-            _properties.Add((_presence.Count(target, group, id => findNode(id) is { } node ? Target.Resolve(target, node) : null), limit));
+            _properties.Add((target, _presence.Count(node => Target.Resolve(target, node), group, findNode), limit));
         }
     }
 }

@@ -38,7 +38,7 @@ internal sealed class GroupPlacer
         var feasibility = version is null ? context.Feasibility : new JobFeasibility(version);
         _feasibility = feasibility.Group(group);
         Resources = new GroupResources(group, feasibility.Operands);
-        _affinity = new AffinityScore(job, group, feasibility.Operands);
+        _affinity = new AffinityScore(job, group, feasibility.Operands, run.Inputs.Version);
         _spread = new SpreadScore(job, group, context.Presence, context.FindNode);
         _distinct = new DistinctRules(job, group, context.Presence, context.FindNode);
         _preemptor = context.Configuration.Preempts(job.Type) ? new Preemptor(run, Resources) : null;

@@ -29,10 +29,10 @@ internal sealed class JobPresence(IReadOnlyList<Allocation> stored)
 
     /// <summary>Creates counts, which are updated with each later placement.</summary>
     /// <remarks><paramref name="group"/>: the name of the group, or null for all groups.</remarks>
-    internal PropertyCounts Count(string target, string? group, Func<string, string?> valueOnNode)
+    internal PropertyCounts Count(Func<Node, string?> valueOf, string? group, Func<string, Node?> findNode)
     {
         CountStored();
-        var counts = new PropertyCounts(target, group, valueOnNode);
+        var counts = new PropertyCounts(valueOf, group, findNode);
         foreach (var ((name, nodeId), number) in _perGroup)
         {
             counts.Move(name, nodeId, number);

@@ -1,9 +1,8 @@
-using System.Globalization;
 using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
 
-/// <summary>The scores of a node. A score of 0 counts as missing, except for binpack.</summary>
+/// <summary>The scores of a node. A score of 0 counts as missing, except for binpack and the affinity.</summary>
 internal struct NodeScore
 {
     /// <summary>The highest number of scores.</summary>
@@ -12,15 +11,16 @@ internal struct NodeScore
     internal double Binpack;
     internal double AntiAffinity;
     internal double Penalty;
-    internal double Affinity;
+    internal double? Affinity;
     internal double Spread;
     internal double Preemption;
 
     /// <summary>Gets how many scores are not missing.</summary>
-    internal readonly int Count => 1 + CountOf(AntiAffinity) + CountOf(Penalty) + CountOf(Affinity) + CountOf(Spread) + CountOf(Preemption);
+    internal readonly int Count =>
+        1 + CountOf(AntiAffinity) + CountOf(Penalty) + (Affinity is null ? 0 : 1) + CountOf(Spread) + CountOf(Preemption);
 
     /// <summary>Gets the mean of the scores that are not missing.</summary>
-    internal readonly double Norm => (Binpack + AntiAffinity + Penalty + Affinity + Spread + Preemption) / Count;
+    internal readonly double Norm => (Binpack + AntiAffinity + Penalty + (Affinity ?? 0) + Spread + Preemption) / Count;
 
     internal readonly NodeScoreMeta ToMeta(string nodeId)
     {
@@ -29,7 +29,7 @@ internal struct NodeScore
             ["binpack"] = Binpack,
             ["job-anti-affinity"] = AntiAffinity,
             ["node-reschedule-penalty"] = Penalty,
-            ["node-affinity"] = Affinity,
+            ["node-affinity"] = Affinity ?? 0,
         };
         if (Spread != 0)
         {
@@ -84,20 +84,23 @@ internal sealed class AffinityScore
     private readonly List<Affinity> _affinities;
     private readonly OperandCache _operands;
     private readonly double _total;
+    private readonly bool _omitsZero;
 
-    internal AffinityScore(Job job, TaskGroup group, OperandCache operands)
+    internal AffinityScore(Job job, TaskGroup group, OperandCache operands, ApiVersion version)
     {
+        _omitsZero = version.Has(VersionRules.UnmetAffinitiesHaveNoScore);
         _operands = operands;
         _affinities =
             [.. job.Affinities ?? [], .. group.Affinities ?? [], .. (group.Tasks ?? []).SelectMany(task => task.Affinities ?? [])];
         _total = _affinities.Sum(affinity => Math.Abs((double)affinity.Weight));
     }
 
-    internal double Of(Node node)
+    /// <summary>Returns null if the score is not part of the mean.</summary>
+    internal double? Of(Node node)
     {
         if (_total == 0)
         {
-            return 0;
+            return null;
         }
 
         var met = 0L;
@@ -110,88 +113,6 @@ internal sealed class AffinityScore
             }
         }
 
-        return met / _total;
-    }
-}
-
-/// <summary>The score for the spreads of a job. It is higher if a placement improves the distribution.</summary>
-internal sealed class SpreadScore
-{
-    private readonly List<(Spread Spread, PropertyCounts Counts)> _spreads = [];
-    private readonly long _count;
-    private readonly double _weights;
-
-    internal SpreadScore(Job job, TaskGroup group, JobPresence presence, Func<string, Node?> findNode)
-    {
-        _count = group.Count;
-        foreach (var spread in (group.Spreads ?? []).Concat(job.Spreads ?? []))
-        {
-            var target = spread.Attribute;
-            _spreads.Add(
-                (spread, presence.Count(target, group.Name, id => findNode(id) is { } node ? Target.Resolve(target, node) : null)));
-            _weights += spread.Weight;
-        }
-    }
-
-    /// <summary>Gets the counts that decide the score.</summary>
-    internal IEnumerable<PropertyCounts> Properties => _spreads.Select(spread => spread.Counts);
-
-    /// <summary>Gets a text that is the same for nodes with the same score.</summary>
-    internal string Standing(Node node) => string.Join(' ', _spreads.Select(spread =>
-        Target.Resolve(spread.Spread.Attribute, node) is { } value
-            ? string.Create(CultureInfo.InvariantCulture, $"{spread.Counts.Of(value)}/{Desired(spread.Spread, value)}")
-            : "-"));
-
-    internal double Of(Node node)
-    {
-        var total = 0.0;
-        foreach (var (spread, counts) in _spreads)
-        {
-            total += Boost(spread, counts, Target.Resolve(spread.Attribute, node));
-        }
-
-        return total;
-    }
-
-    private double Boost(Spread spread, PropertyCounts counts, string? value)
-    {
-        if (value is null)
-        {
-            return -1;
-        }
-
-        return Desired(spread, value) switch
-        {
-            null => EvenBoost(counts, value),
-            <= 0 => -1,
-            { } desired => (desired - (counts.Of(value) + 1)) / desired * (_weights > 0 ? spread.Weight / _weights : 1),
-        };
-    }
-
-    /// <summary>Gets the number of allocations that the targets ask for, or null without targets.</summary>
-    private double? Desired(Spread spread, string value) => spread.SpreadTarget is { Count: > 0 } targets
-        ? (targets.FirstOrDefault(target => target.Value == value)?.Percent ?? 100 - targets.Sum(target => target.Percent)) * _count / 100.0
-        : null;
-
-    /// <summary>Without targets, values with fewer allocations have a higher score than those with more.</summary>
-    private static double EvenBoost(PropertyCounts counts, string value)
-    {
-        if (counts.Range is not { } range)
-        {
-            return 0;
-        }
-
-        double least = range.Least, most = range.Most, here = counts.Of(value);
-        if (here == 0)
-        {
-            return 1;
-        }
-
-        if (here != least)
-        {
-            return (least - here) / least;
-        }
-
-        return least == most ? -1 : (most - least) / least;
+        return met == 0 && _omitsZero ? null : met / _total;
     }
 }

@@ -1,17 +1,17 @@
+using NomadNodes.Model;
+
 namespace NomadNodes.Scheduling;
 
 /// <summary>Counts the allocations of a job by the value of a node property.</summary>
-/// <param name="target">The property, such as <c>${meta.rack}</c>.</param>
+/// <param name="valueOf">Gets the value of a node, or null if the node does not have the property.</param>
 /// <param name="group">The name of the group, or null for all groups.</param>
-/// <param name="valueOnNode">Gets the value for the ID of a node, or null if the node does not have the property.</param>
-internal sealed class PropertyCounts(string target, string? group, Func<string, string?> valueOnNode)
+/// <param name="findNode">Gets a node by its ID.</param>
+internal sealed class PropertyCounts(Func<Node, string?> valueOf, string? group, Func<string, Node?> findNode)
 {
     private readonly Dictionary<string, int> _counts = [];
     private readonly List<string> _changes = [];
     private (int Least, int Most)? _range;
     private bool _isRangeOld;
-
-    internal string Target => target;
 
     /// <summary>Gets the values whose count has changed, with one entry for each change.</summary>
     internal IReadOnlyList<string> Changes => _changes;
@@ -31,6 +31,8 @@ internal sealed class PropertyCounts(string target, string? group, Func<string, 
         }
     }
 
+    internal string? ValueOf(Node node) => valueOf(node);
+
     internal int Of(string value) => _counts.GetValueOrDefault(value);
 
     internal void Move(string ofGroup, string nodeId, int by)
@@ -40,7 +42,7 @@ internal sealed class PropertyCounts(string target, string? group, Func<string, 
             return;
         }
 
-        if (valueOnNode(nodeId) is { } value)
+        if (findNode(nodeId) is { } node && valueOf(node) is { } value)
         {
             _counts[value] = _counts.GetValueOrDefault(value) + by;
             _isRangeOld = true;

@@ -164,7 +164,7 @@ internal sealed class PeersByValue(PropertyCounts counts)
     private readonly Dictionary<string, List<NodePeers>> _peers = [];
     private int _seen = counts.Changes.Count;
 
-    internal string? On(Node node) => Target.Resolve(counts.Target, node);
+    internal string? On(Node node) => counts.ValueOf(node);
 
     internal void Add(string? value, NodePeers peers)
     {
