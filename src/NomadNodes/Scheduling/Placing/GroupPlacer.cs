@@ -47,10 +47,17 @@ internal sealed class GroupPlacer
     internal GroupResources Resources { get; }
 
     /// <param name="avoided">The IDs of nodes on which the allocation has failed.</param>
-    internal Selection Select(IReadOnlySet<string> avoided)
+    /// <param name="preferred">The node that is tried first and alone, or null.</param>
+    internal Selection Select(IReadOnlySet<string> avoided, PlacementNode? preferred)
     {
-        var metrics = Filtered().Copy();
         var penalized = avoided.Select(_context.Candidate).OfType<PlacementNode>().ToHashSet();
+        preferred = preferred is not null && MayTakeAnother(preferred.Node) ? preferred : null;
+        if (preferred is not null && Fit.Exhausted(Resources, preferred) is null)
+        {
+            return SelectAlone(preferred, eviction: null, penalized);
+        }
+
+        var metrics = Filtered().Copy();
         _unranked!.MoveTo(_feasible!, BestScores.Kept, penalized);
         _feasible!.Update(_distinct.BrokenProperty, _spread.Standing, _spread.Of);
         metrics.Add(_feasible.Counts);
@@ -64,6 +71,11 @@ internal sealed class GroupPlacer
         // Nomad: allocations are evicted only if no node has room.
         if (best.Best is null && _preemptor is not null)
         {
+            if (preferred is not null && _preemptor.Find(preferred) is { } eviction)
+            {
+                return SelectAlone(preferred, eviction, penalized);
+            }
+
             OfferFullNodes(best, metrics, penalized);
         }
 
@@ -114,6 +126,16 @@ internal sealed class GroupPlacer
 
     /// <summary>Gets whether the allocations that the plan leaves are distinct enough for one of them to stay on its node.</summary>
     internal bool IsDistinctOn(Node node) => _distinct.LetStay(node);
+
+    private bool MayTakeAnother(Node node) => _version?.Reaches(node) != false && IsFeasible(node) && _distinct.Broken(node) is null;
+
+    private Selection SelectAlone(PlacementNode node, Eviction? eviction, HashSet<PlacementNode> penalized)
+    {
+        var metrics = new MetricsBuilder();
+        metrics.Evaluate();
+        var score = WholeScoreOf(node, eviction, penalized).ToMeta(node.Node.ID);
+        return new Selection(node, metrics.Placed(_context.Pool, [score]), eviction);
+    }
 
     /// <summary>
     /// Gets the nodes that do not match. After the first selection, the results of all classes are known, and the metrics contain them.
@@ -196,7 +218,7 @@ internal sealed class GroupPlacer
 
             metrics.Exhaust(node.Node, full.Exhausted!, by: -1);
             metrics.Evaluate();
-            best.Offer(node, ScoreOf(node, eviction) with { Penalty = penalized.Contains(node) ? -1 : 0, Spread = _spread.Of(node.Node) });
+            best.Offer(node, WholeScoreOf(node, eviction, penalized));
         }
     }
 
@@ -211,6 +233,9 @@ internal sealed class GroupPlacer
             ranked.Score = ScoreOf(node, eviction: null);
         }
     }
+
+    private NodeScore WholeScoreOf(PlacementNode node, Eviction? eviction, HashSet<PlacementNode> penalized) =>
+        ScoreOf(node, eviction) with { Penalty = penalized.Contains(node) ? -1 : 0, Spread = _spread.Of(node.Node) };
 
     private NodeScore ScoreOf(PlacementNode node, Eviction? eviction)
     {

@@ -33,7 +33,7 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
             run.Stop(replaced, request.IsReschedule ? "" : Descriptions.AllocUpdating);
         }
 
-        var selection = placer.Select(Avoided(request));
+        var selection = placer.Select(Avoided(request), Preferred(request));
         if (selection.Node is { } node)
         {
             if (request is { IsReschedule: true, Previous: { IsClientTerminal: true } failed })
@@ -70,6 +70,12 @@ internal sealed class Placements(EvaluationRun run, GroupPlacers placers, Deploy
         waiting.IsClientTerminal
         || (waiting.RescheduleTracker?.LastReschedule != Rescheduling.NoPlacement
             && !run.Inputs.Version.Has(VersionRules.UnknownAllocationsRecordNoAttempt));
+
+    /// <summary>Nomad: a replacement that keeps the data of its disk tries the node of that data first, even after a failure.</summary>
+    private PlacementNode? Preferred(PlacementRequest request) =>
+        request is { Previous: { } previous, Group.EphemeralDisk: { Sticky: true } or { Migrate: true } }
+            ? run.Context.Candidate(previous.NodeID)
+            : null;
 
     private static HashSet<string> Avoided(PlacementRequest request)
     {
