@@ -9,7 +9,7 @@ namespace NomadNodes.Allocations;
 internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, TimeSpan maxKillTimeout)
 {
     private readonly JobEffects _effects = new(write);
-    private readonly Dictionary<(JobKey Job, string Group), NameIndex> _names = [];
+    private readonly Dictionary<(JobKey Job, string Group, string? NodeId), NameIndex> _names = [];
     private readonly Dictionary<UuidKey, NodePorts> _ports = [];
     private readonly Dictionary<JobKey, string> _evals = [];
 
@@ -64,7 +64,7 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, 
             Job = job,
             TaskGroup = group.Name,
             NodeName = node.Name,
-            Name = Or(given.Name, () => NameOf(key, job, group)),
+            Name = Or(given.Name, () => NameOf(key, job, group, node)),
             EvalID = EvalOf(key, job, given.EvalID),
             Metrics = given.Metrics ?? MetricsOf(node),
             DesiredStatus = Or(given.DesiredStatus, () => AllocDesiredStatus.Run),
@@ -81,27 +81,32 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, 
 
     private static string Or(string given, Func<string> make) => given.Length > 0 ? given : make();
 
-    /// <summary>Nomad: all allocations of a system job have the index 0, each on its own node.</summary>
-    private string NameOf(JobKey key, Job job, TaskGroup group) =>
-        job.Type is JobType.System or JobType.Sysbatch ? NameIndex.Name(job.ID, group.Name, 0) : NamesOf(key, group.Name).TakeFree();
-
-    private NameIndex NamesOf(JobKey job, string group)
+    /// <summary>Nomad: the indexes of a system or sysbatch job begin with 0 on each node.</summary>
+    private string NameOf(JobKey key, Job job, TaskGroup group, Node node) => job.Type switch
     {
-        if (_names.TryGetValue((job, group), out var known))
+        JobType.Sysbatch when group.Count > 1 => NamesOf(key, group.Name, node.ID).TakeFree(),
+        JobType.System or JobType.Sysbatch => NameIndex.Name(job.ID, group.Name, 0),
+        _ => NamesOf(key, group.Name, nodeId: null).TakeFree(),
+    };
+
+    private NameIndex NamesOf(JobKey job, string group, string? nodeId)
+    {
+        if (_names.TryGetValue((job, group, nodeId), out var known))
         {
             return known;
         }
 
         var names = new NameIndex(job.ID, group);
-        foreach (var alloc in write.AllocsOfJob(job))
+        IEnumerable<Allocation> allocs = nodeId is null ? write.AllocsOfJob(job) : write.AllocsOnNode(UuidKey.Of(nodeId));
+        foreach (var alloc in allocs)
         {
-            if (alloc.TaskGroup == group && !alloc.IsTerminal)
+            if (new JobKey(alloc.Namespace, alloc.JobID) == job && alloc.TaskGroup == group && !alloc.IsTerminal)
             {
                 names.Use(alloc.Name);
             }
         }
 
-        return _names[(job, group)] = names;
+        return _names[(job, group, nodeId)] = names;
     }
 
     /// <summary>

@@ -90,7 +90,7 @@ internal static class GenericScheduler
         && (alloc.IsTerminal || distinct.LetStay(node));
 }
 
-/// <summary>Schedules system and sysbatch jobs, which have one allocation of each group on every matching node.</summary>
+/// <summary>Schedules system and sysbatch jobs, which have the count of each group on every matching node.</summary>
 internal static class SystemScheduler
 {
     internal static void Run(EvaluationRun run, Job job, DeploymentPlan deployments)

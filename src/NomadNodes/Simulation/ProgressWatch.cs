@@ -95,8 +95,8 @@ internal sealed class ProgressWatch(StateStore store, NodeAgentStates agents)
         var objects = machines + state.Allocs.Count + state.Evals.Count;
         foreach (var job in Tables.RecordsOf(state.Jobs))
         {
-            var isOnEachNode = job.Type is JobType.System or JobType.Sysbatch;
-            objects += 1 + (job.TaskGroups ?? []).Sum(group => isOnEachNode ? machines : Math.Clamp(group.Count, 0, MaxCountOfGroup));
+            var copies = job.Type is JobType.System or JobType.Sysbatch ? machines : 1;
+            objects += 1 + (job.TaskGroups ?? []).Sum(group => copies * Math.Clamp(group.Count, 0, MaxCountOfGroup));
         }
 
         return objects;

@@ -77,6 +77,7 @@ public sealed class SystemSchedulerTests
     [Fact]
     public void Process_MakesADeploymentThatIsOver_IfNoNodeWillDo()
     {
+        _world.Put(Make.Node(2) with { Drivers = null });
         var job = _world.Put(Make.Job("agent", JobType.System, update: new UpdateStrategy { MaxParallel = 1 }));
 
         var deployment = _world.Run(job).Plan!.CreatedDeployment!;

@@ -109,7 +109,8 @@ internal sealed class GroupPlacer
     }
 
     /// <summary>Gets the reason why the node does not match, regardless of its allocations, or null if it does.</summary>
-    internal AllocMetric? Filter(PlacementNode node)
+    /// <remarks><paramref name="slots"/>: how many allocations the node lacks. Nomad: it counts once for each.</remarks>
+    internal AllocMetric? Filter(PlacementNode node, int slots)
     {
         if (_feasibility.Infeasible(node.Node) is not { } reason)
         {
@@ -117,7 +118,7 @@ internal sealed class GroupPlacer
         }
 
         var metrics = new MetricsBuilder();
-        metrics.Filter(node.Node, reason);
+        metrics.Filter(node.Node, reason, slots);
         return metrics.Failed(_context.Pool, _group);
     }
 

@@ -72,21 +72,21 @@ internal sealed class MetricsBuilder
     };
 
     /// <summary>
-    /// Adds another allocation of the group that could not be placed. Nomad: it is only counted, with the amount of the exhausted resources
-    /// that it requested.
+    /// Adds further allocations of the group that could not be placed. Nomad: they are only counted, with the amount of the exhausted
+    /// resources that they requested.
     /// </summary>
-    internal static AllocMetric Coalesce(AllocMetric failure, TaskGroup group) => failure with
+    internal static AllocMetric Coalesce(AllocMetric failure, TaskGroup group, int count = 1) => failure with
     {
-        CoalescedFailures = failure.CoalescedFailures + 1,
+        CoalescedFailures = failure.CoalescedFailures + count,
         ResourcesExhausted = failure.ResourcesExhausted?.ToDictionary(
             entry => entry.Key,
-            entry => Sum(entry.Value, (group.Tasks ?? []).FirstOrDefault(task => task.Name == entry.Key)?.Resources)),
+            entry => Sum(entry.Value, (group.Tasks ?? []).FirstOrDefault(task => task.Name == entry.Key)?.Resources, count)),
     };
 
-    private static Resources Sum(Resources exhausted, Resources? requested) => exhausted with
+    private static Resources Sum(Resources exhausted, Resources? requested, int count) => exhausted with
     {
-        CPU = exhausted.CPU > 0 ? exhausted.CPU + (requested?.CPU ?? 0) : 0,
-        MemoryMB = exhausted.MemoryMB > 0 ? exhausted.MemoryMB + (requested?.MemoryMB ?? 0) : 0,
+        CPU = exhausted.CPU > 0 ? exhausted.CPU + (count * (requested?.CPU ?? 0)) : 0,
+        MemoryMB = exhausted.MemoryMB > 0 ? exhausted.MemoryMB + (count * (requested?.MemoryMB ?? 0)) : 0,
     };
 
     private static Dictionary<string, long>? Sum(IEnumerable<IReadOnlyDictionary<string, long>?> counts)

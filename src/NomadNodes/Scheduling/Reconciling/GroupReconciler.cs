@@ -12,7 +12,7 @@ internal sealed class GroupReconciler(
 {
     // A stored or imported job can have any count. The limit is necessary because each request needs memory, even if no node has free
     // resources.
-    private const int MaxPlacements = 1_000_000;
+    internal const int MaxPlacements = 1_000_000;
 
     private readonly Job _job = run.Job!;
     private readonly ChangeCounts _changes = run.ChangesOf(group.Name);

@@ -2,7 +2,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
 
-/// <summary>Stops the allocations of a stopped job, or of a group that the job no longer has.</summary>
+/// <summary>Stops the allocations of a stopped job, or of a group or a slot that the job no longer has.</summary>
 internal static class JobStop
 {
     internal static void All(EvaluationRun run)
@@ -21,7 +21,7 @@ internal static class JobStop
         Stop(run, run.Allocs.Where(alloc => !groups.Contains(alloc.TaskGroup)));
     }
 
-    private static void Stop(EvaluationRun run, IEnumerable<Allocation> allocs)
+    internal static void Stop(EvaluationRun run, IEnumerable<Allocation> allocs)
     {
         foreach (var alloc in allocs)
         {

@@ -7,9 +7,9 @@ namespace NomadNodes.Scheduling;
 internal sealed class SystemGroup(
     EvaluationRun run, Job job, TaskGroup group, GroupPlacer placer, DeploymentPlan deployments, StaggeredUpdate? staggered)
 {
-    private readonly string _name = NameIndex.Name(job.ID, group.Name, 0);
+    private readonly int _slots = SystemSlots.CountOf(job, group);
     private readonly List<Allocation> _inPlace = [];
-    private readonly List<(PlacementNode Node, Allocation? Previous, bool Replaces)> _requested = [];
+    private readonly List<Request> _requested = [];
     private readonly List<(PlacementNode Node, Allocation Previous)> _awaitingCanaries = [];
     private int _canaries;
     private readonly List<AllocMetric> _filtered = [];
@@ -24,7 +24,7 @@ internal sealed class SystemGroup(
 
     internal string Name => group.Name;
 
-    /// <summary>Gets the number of allocations that the group should have: one on each matching node.</summary>
+    /// <summary>Gets the number of allocations that the group should have: its count on each matching node.</summary>
     private long Total { get; set; }
 
     /// <summary>Gets whether the group does not change, except for allocations that leave their node.</summary>
@@ -40,9 +40,14 @@ internal sealed class SystemGroup(
     {
         var byPosition = new Allocation[]?[run.Context.Count];
         List<Allocation> onOtherNodes = [];
+        List<Allocation> surplus = [];
         foreach (var alloc in run.Allocs.Where(alloc => alloc.TaskGroup == group.Name))
         {
-            if (run.Context.Candidate(alloc.NodeID) is { } node)
+            if (SystemSlots.Of(alloc) >= _slots)
+            {
+                surplus.Add(alloc);
+            }
+            else if (run.Context.Candidate(alloc.NodeID) is { } node)
             {
                 byPosition[node.Position] = [.. byPosition[node.Position] ?? [], alloc];
             }
@@ -50,6 +55,12 @@ internal sealed class SystemGroup(
             {
                 onOtherNodes.Add(alloc);
             }
+        }
+
+        JobStop.Stop(run, surplus);
+        if (_slots == 0)
+        {
+            return;
         }
 
         foreach (var onNode in onOtherNodes.GroupBy(alloc => alloc.NodeID))
@@ -60,7 +71,7 @@ internal sealed class SystemGroup(
         foreach (var node in run.Context.Nodes)
         {
             run.Inputs.Cancellation.ThrowIfCancellationRequested();
-            Check(node, byPosition[node.Position] ?? []);
+            CheckNode(node, byPosition[node.Position] ?? []);
         }
 
         var desiredCanaries = PlaceCanaries();
@@ -79,8 +90,11 @@ internal sealed class SystemGroup(
 
         for (var i = 0; i < _requested.Count; i++)
         {
-            run.Inputs.Cancellation.ThrowIfCancellationRequested();
-            Place(_requested[i].Node, _requested[i].Previous, _requested[i].Replaces, isCanary: i < _canaries);
+            var request = _requested[i];
+            while (request.Count > 0 && TryPlaceOne(request, isCanary: i < _canaries))
+            {
+                request = request with { Slot = request.Slot + 1, Count = request.Count - 1 };
+            }
         }
 
         // Nomad: this is reported only if no node matches. There is then no blocked evaluation.
@@ -101,7 +115,9 @@ internal sealed class SystemGroup(
         return staying - _disconnected + _placed + _ended;
     }
 
-    private bool IsNowhere() => Total == 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal);
+    /// <summary>Nomad: a job without any candidate has no deployment until its first node joins.</summary>
+    private bool IsNowhere() =>
+        run.Context.Count > 0 && Total == 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal);
 
     /// <summary>
     /// Nomad: the canaries of a system job replace allocations on a percentage of its nodes. Returns the number of canaries.
@@ -126,7 +142,8 @@ internal sealed class SystemGroup(
             && alloc.DeploymentStatus is { Canary: true }
             && alloc.DeploymentID == deployments.CurrentId);
         _canaries = deployments.IsHalted ? 0 : (int)Math.Clamp(Math.Min(desired - placed, RollingLimit()), 0, _awaitingCanaries.Count);
-        _requested.InsertRange(0, _awaitingCanaries.Take(_canaries).Select(one => (one.Node, (Allocation?)one.Previous, true)));
+        _requested.InsertRange(
+            0, _awaitingCanaries.Take(_canaries).Select(one => Request.After(one.Previous, one.Node, replaces: true)));
         Changes.DestructiveUpdate += _awaitingCanaries.Count;
         Changes.Canary += _canaries;
         return desired;
@@ -250,7 +267,27 @@ internal sealed class SystemGroup(
         Changes.Stop++;
     }
 
-    private void Check(PlacementNode node, Allocation[] allocs)
+    private void CheckNode(PlacementNode node, Allocation[] allocs)
+    {
+        // Nearly every node of a system job takes this path, in each evaluation.
+        if (_slots == 1 && allocs.Length > 0)
+        {
+            CheckSlot(node, allocs);
+            return;
+        }
+
+        var next = 0;
+        foreach (var slot in allocs.GroupBy(SystemSlots.Of).OrderBy(slot => slot.Key))
+        {
+            RequestPlacement(new Request(node, next, Count: slot.Key - next));
+            CheckSlot(node, [.. slot]);
+            next = slot.Key + 1;
+        }
+
+        RequestPlacement(new Request(node, next, Count: _slots - next));
+    }
+
+    private void CheckSlot(PlacementNode node, Allocation[] allocs)
     {
         var marked = Array.FindAll(allocs, alloc => alloc is { IsTerminal: false, IsMigrating: true });
         foreach (var alloc in marked)
@@ -271,10 +308,10 @@ internal sealed class SystemGroup(
             return;
         }
 
-        var last = allocs.MaxBy(alloc => alloc.CreateIndex);
-        if (last is null || !IsDone(last))
+        var last = allocs.MaxBy(alloc => alloc.CreateIndex)!;
+        if (!IsDone(last))
         {
-            RequestPlacement(node, last, replaces: false);
+            RequestPlacement(Request.After(last, node, replaces: false));
         }
         else if (AllocClassifier.IsCurrent(last, job))
         {
@@ -284,7 +321,7 @@ internal sealed class SystemGroup(
         else if (NeedsReplacement(last))
         {
             Changes.DestructiveUpdate++;
-            RequestPlacement(node, last, replaces: true);
+            RequestPlacement(Request.After(last, node, replaces: true));
         }
         else
         {
@@ -293,16 +330,21 @@ internal sealed class SystemGroup(
         }
     }
 
-    private void RequestPlacement(PlacementNode node, Allocation? last, bool replaces)
+    private void RequestPlacement(Request request)
     {
-        if (placer.Filter(node) is { } filtered)
+        if (request.Count == 0)
+        {
+            return;
+        }
+
+        if (placer.Filter(request.Node, request.Count) is { } filtered)
         {
             _filtered.Add(filtered);
             return;
         }
 
-        _requested.Add((node, last, replaces));
-        Total++;
+        _requested.Add(request);
+        Total += request.Count;
     }
 
     private bool IsDone(Allocation last)
@@ -370,7 +412,7 @@ internal sealed class SystemGroup(
         else
         {
             _rollingLeft--;
-            _requested.Add((node, alloc, Replaces: true));
+            _requested.Add(Request.After(alloc, node, replaces: true));
             Changes.DestructiveUpdate++;
         }
     }
@@ -385,8 +427,11 @@ internal sealed class SystemGroup(
                 && alloc.DeploymentStatus?.Healthy is null)
         : long.MaxValue;
 
-    private void Place(PlacementNode node, Allocation? previous, bool replaces, bool isCanary)
+    /// <summary>Fills the first slot of a request. If that fails, all its slots fail.</summary>
+    private bool TryPlaceOne(Request request, bool isCanary)
     {
+        run.Inputs.Cancellation.ThrowIfCancellationRequested();
+        var (node, slot, count, previous, replaces) = request;
         if (replaces)
         {
             run.Stop(previous!, Descriptions.AllocUpdating);
@@ -406,28 +451,36 @@ internal sealed class SystemGroup(
 
             if (selection.Metrics.NodesExhausted > 0)
             {
-                Fail(node, selection.Metrics);
-                Changes.Place += IsSysbatch && !replaces ? 1 : 0;
+                Fail(node, selection.Metrics, count);
+                Changes.Place += IsSysbatch && !replaces ? count : 0;
             }
 
-            return;
+            return false;
         }
 
-        var request = new PlacementRequest(_name, group) { IsCanary = isCanary };
-        var alloc = AllocationMaker.Make(run, request with { Previous = previous }, placer.Resources, selection);
+        var placement = new PlacementRequest(NameIndex.Name(job.ID, group.Name, slot), group) { IsCanary = isCanary, Previous = previous };
+        var alloc = AllocationMaker.Make(run, placement, placer.Resources, selection);
         run.Place(alloc, node, previous);
         deployments.Count(alloc);
         // Nomad: a replacement in a sysbatch job counts only as an update.
         Changes.Place += IsSysbatch && replaces ? 0 : 1;
         _placed++;
+        return true;
     }
 
-    private void Fail(PlacementNode node, AllocMetric metrics)
+    private void Fail(PlacementNode node, AllocMetric metrics, int count)
     {
         run.Failures[group.Name] = run.Failures.TryGetValue(group.Name, out var known)
-            ? MetricsBuilder.Coalesce(known, group)
-            : metrics with { NodePool = job.NodePool };
-        run.Queued[group.Name]++;
+            ? MetricsBuilder.Coalesce(known, group, count)
+            : MetricsBuilder.Coalesce(metrics with { NodePool = job.NodePool }, group, count - 1);
+        run.Queued[group.Name] += count;
         run.FirstFullNode ??= node.Node.ID;
+    }
+
+    /// <summary>Consecutive slots of a node to fill. They are one request, so that a count that does not fit needs no memory.</summary>
+    private readonly record struct Request(PlacementNode Node, int Slot, int Count, Allocation? Previous = null, bool Replaces = false)
+    {
+        public static Request After(Allocation previous, PlacementNode node, bool replaces) =>
+            new(node, SystemSlots.Of(previous), Count: 1, previous, replaces);
     }
 }

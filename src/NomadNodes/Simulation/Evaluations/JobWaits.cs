@@ -76,7 +76,7 @@ internal sealed class JobWaits(Snapshot state)
     {
         var starting = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Pending });
         var unknown = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Unknown });
-        var isShort = placed - unknown < (IsOnEveryNode(job) ? 1 : group.Count);
+        var isShort = placed - unknown < (IsOnEveryNode(job) ? Math.Min(1, group.Count) : group.Count);
         if (isShort && evals.Find(eval => eval.Status == EvalStatus.Pending) is { } pending)
         {
             return Describe(pending);
