@@ -40,8 +40,9 @@ internal sealed class LiveCluster : IAsyncDisposable
         return cluster;
     }
 
-    public Task RegisterNodeAsync(int number) =>
-        _bench.Get<NodeRegistrar>().RegisterAsync([Make.Node(number) with { SecretID = Guid.Empty.ToString() }]);
+    public Task RegisterNodeAsync(int number) => RegisterNodeAsync(Make.Node(number));
+
+    public Task RegisterNodeAsync(Node node) => _bench.Get<NodeRegistrar>().RegisterAsync([node with { SecretID = Guid.Empty.ToString() }]);
 
     /// <summary>
     /// Registers a job <c>web</c> of one group <c>g</c> with further members of the group, the job and the task, and lets the scheduler

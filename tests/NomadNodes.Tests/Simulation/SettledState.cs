@@ -44,7 +44,7 @@ internal static class SettledState
             evals,
             eval => eval.Status == EvalStatus.Pending && !(eval.DelayedUntil?.ToDateTimeOffset() > now));
         var blocked = evals.Where(eval => eval.Status == EvalStatus.Blocked).ToList();
-        Assert.Distinct(blocked.Select(eval => (eval.Namespace, eval.JobID, eval.NodeID)));
+        Assert.Distinct(blocked.Select(eval => (eval.Namespace, eval.JobID)));
         Assert.DoesNotContain(blocked, eval => state.Jobs.Find(new JobKey(eval.Namespace, eval.JobID)) is null or { Record.Stop: true });
         Assert.Empty(
             Tables.RecordsOf(state.Allocs)

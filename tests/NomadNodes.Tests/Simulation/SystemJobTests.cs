@@ -32,6 +32,20 @@ public sealed class SystemJobTests
     }
 
     [Fact]
+    public async Task BlockedEvaluation_DoesNotRepeatACrashingTask()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        var full = Make.Node(2);
+        await cluster.RegisterNodeAsync(full with { NodeResources = full.NodeResources! with { Memory = new() { MemoryMB = 256 } } });
+        await cluster.RegisterAsync(""" "Update": {"MaxParallel": 0} """, SystemType, """ "Config": {"run_for": "1s", "exit_code": 2} """);
+
+        await cluster.AdvanceAsync(600);
+
+        Assert.Single(cluster.Evals, eval => eval.Status == EvalStatus.Blocked);
+        Assert.Equal(("run", "failed"), cluster.AllocState());
+    }
+
+    [Fact]
     public async Task SysbatchAllocation_HasNoHealth()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1, JobTimes with { BatchDuration = TimeSpan.FromHours(1) });
