@@ -434,21 +434,14 @@ internal sealed class SystemGroup(
         var (node, slot, count, previous, replaces) = request;
         if (replaces)
         {
+            // Nomad: it stops even if the new version has no room, unlike the allocation of a service.
             run.Stop(previous!, Descriptions.AllocUpdating);
         }
 
         var selection = placer.SelectOn(node);
         if (selection.Node is null)
         {
-            if (replaces)
-            {
-                run.UndoStop(previous!);
-            }
-            else
-            {
-                _withoutRoom++;
-            }
-
+            _withoutRoom += replaces ? 0 : 1;
             if (selection.Metrics.NodesExhausted > 0)
             {
                 Fail(node, selection.Metrics, count);
