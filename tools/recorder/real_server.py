@@ -20,7 +20,8 @@ START_SECONDS = 60
 
 
 def find_program() -> str:
-    return shutil.which("nomad") or sys.exit("There is no program 'nomad' on the PATH.")
+    program = os.environ.get("NOMAD_BIN") or "nomad"
+    return shutil.which(program) or sys.exit(f"There is no program '{program}'. Put Nomad on the PATH, or set NOMAD_BIN.")
 
 
 def read_version() -> str:

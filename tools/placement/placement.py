@@ -1,0 +1,72 @@
+#!/usr/bin/env python3
+"""Places random jobs on random clusters, on a real Nomad and on NomadNodes, and prints the differences.
+
+Each seed is one trial: some nodes, a job, and sometimes an event on a node. `--seed N --count 1` repeats a trial.
+Only what chance does not decide is compared, and a difference counts only if the real server repeats its result.
+Needs the package msgpack, and Nomad 1.9 or later on the PATH or in NOMAD_BIN. The exit code is 1 if a trial differs.
+"""
+
+import argparse
+import json
+import pathlib
+import shutil
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "recorder"))
+
+from chance import Json
+from differences import REPEATS, find_difference, shrink
+from real_server import free_ports, read_version
+from sides import Side, emulated_side, real_side
+from trials import job_of, random_trial
+
+
+def read_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", help="the program nomadnodes, or 'real' for a second real server, which must give no difference")
+    parser.add_argument("--seed", type=int, default=1, help="the first seed (default: %(default)s)")
+    parser.add_argument("--count", type=int, default=300, help="the number of trials (default: %(default)s)")
+    parser.add_argument("--shrink", type=int, default=5, help="how many differences to shrink and print in full (default: %(default)s)")
+    parser.add_argument("--port", type=int, help="the port of NomadNodes (default: a free one)")
+    options = parser.parse_args()
+    if options.program != "real" and not shutil.which(options.program):
+        parser.error(f"there is no program '{options.program}'")
+    if options.count < 1:
+        parser.error("--count must be at least 1")
+    return options
+
+
+def show(parts: Json) -> None:
+    for name, value in parts.items():
+        print(f"    {name}: {json.dumps(value)}", flush=True)
+
+
+def count_differences(real: Side, ours: Side, options: argparse.Namespace) -> int:
+    count = 0
+    for seed in range(options.seed, options.seed + options.count):
+        difference = find_difference(real, ours, random_trial(seed), tries=REPEATS if options.count == 1 else 1)
+        if difference is None:
+            continue
+        count += 1
+        print(f"seed {seed} differs", flush=True)
+        if count <= options.shrink:
+            difference = shrink(real, ours, difference)
+            show(difference.trial | {"job": job_of(difference.trial, "example")})
+        show({"real": difference.real, "ours": difference.ours})
+    return count
+
+
+def main() -> int:
+    options = read_options()
+    version = read_version()
+    print(f"Comparing with Nomad {version}", flush=True)
+    with real_side(version) as real:
+        port = options.port or free_ports(1)[0]
+        with real_side(version) if options.program == "real" else emulated_side(options.program, port, version) as ours:
+            count = count_differences(real, ours, options)
+    print(f"{options.count} compared, {count} differ")
+    return 1 if count else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
