@@ -13,7 +13,7 @@ REPEATS = 8
 # Shrinking keeps these members.
 NEEDED = {
     "nodes", "job", "node", "does", "Type", "TaskGroups", "Tasks", "Name", "Count", "Driver", "LTarget", "Operand", "RTarget",
-    "Weight", "Attribute", "Value", "Percent", "Label", "Source", "Hook",
+    "Weight", "Attribute", "Value", "Percent", "Label", "Source", "Hook", "rivals", "changes",
 }
 
 

@@ -17,6 +17,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "recorder")
 from chance import Json
 from differences import REPEATS, find_difference, shrink
 from real_server import free_ports, read_version
+from sequels import predictable, random_sequel
 from sides import Side, emulated_side, real_side
 from trials import job_of, random_trial
 
@@ -28,6 +29,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--count", type=int, default=300, help="the number of trials (default: %(default)s)")
     parser.add_argument("--shrink", type=int, default=5, help="how many differences to shrink and print in full (default: %(default)s)")
     parser.add_argument("--port", type=int, help="the port of NomadNodes (default: a free one)")
+    parser.add_argument("--sequels", action="store_true", help="instead of an event, add other jobs, with preemption, or a new version")
     options = parser.parse_args()
     if options.program != "real" and not shutil.which(options.program):
         parser.error(f"there is no program '{options.program}'")
@@ -44,14 +46,16 @@ def show(parts: Json) -> None:
 def count_differences(real: Side, ours: Side, options: argparse.Namespace) -> int:
     count = 0
     for seed in range(options.seed, options.seed + options.count):
-        difference = find_difference(real, ours, random_trial(seed), tries=REPEATS if options.count == 1 else 1)
+        trial = random_sequel(seed) if options.sequels else random_trial(seed)
+        difference = find_difference(real, ours, trial, tries=REPEATS if options.count == 1 else 1)
         if difference is None:
             continue
         count += 1
         print(f"seed {seed} differs", flush=True)
         if count <= options.shrink:
             difference = shrink(real, ours, difference)
-            show(difference.trial | {"job": job_of(difference.trial, "example")})
+            job = predictable(difference.trial["job"], "example") if options.sequels else job_of(difference.trial, "example")
+            show(difference.trial | {"job": job})
         show({"real": difference.real, "ours": difference.ours})
     return count
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from chance import Json
 from emulator import EmulatorAgents, new_emulator
-from http_api import Api
+from http_api import Api, ApiError
 from node_agents import NodeAgents
 from node_traits import node_of
 from real_server import new_server
@@ -21,6 +21,7 @@ class Side:
         self._version = version
         self._node_ids: dict[str, str] = {}
         self._unused_nodes: dict[str, Json] = {}
+        self._job_ids: set[str] = set()
         api.call("PUT", "/v1/node/pools", {"Name": "gpu"})
 
     def arrange(self, nodes: dict[str, Json]) -> None:
@@ -33,6 +34,26 @@ class Side:
 
     def mark_used(self, name: str) -> None:
         self._unused_nodes.pop(name, None)
+
+    def register(self, job: Json) -> bool:
+        """Returns whether the server accepts the job."""
+        try:
+            self.api.call("PUT", "/v1/jobs", {"Job": job})
+        except ApiError:
+            return False
+        self._job_ids.add(job["ID"])
+        return True
+
+    def purge_jobs(self) -> None:
+        if len(self._job_ids) > 1:
+            # The replacements of evicted allocations can be on any node.
+            self._unused_nodes.clear()
+        while self._job_ids:
+            self.api.call("DELETE", f"/v1/job/{self._job_ids.pop()}?purge=true")
+
+    def start_allocations(self) -> None:
+        for name in self._node_ids.keys() - self._unused_nodes.keys():
+            self._agents.act(self._node_ids[name], {"Step": "run"})
 
     def cause(self, event: str, name: str, traits: Json) -> None:
         self.mark_used(name)

@@ -24,10 +24,13 @@ def random_trial(seed: int) -> Json:
 
 def random_event(random: Random, node_names: list[str], job: Json) -> Json:
     metadata = random_metadata(random)
-    # In a drain, a real server miscounts the allocations for each value of a property, partly at random.
-    counts_values = "Spreads" in str(job) or "distinct_property" in str(job)
-    does = random.choice(["purge" if counts_values else "drain", "purge", "eligible", "join", "meta"])
+    does = random.choice(["purge" if counts_values(job) else "drain", "purge", "eligible", "join", "meta"])
     return without_empty(node=random.choice(node_names), does=does, traits=metadata if does == "meta" else None)
+
+
+def counts_values(job: Json) -> bool:
+    """A real server miscounts the allocations for each value of a property when it replaces several at once, partly at random."""
+    return "Spreads" in str(job) or "distinct_property" in str(job)
 
 
 def job_of(trial: Json, job_id: str) -> Json:
