@@ -97,6 +97,9 @@ internal static class VersionRules
     public const ApiVersion DisconnectedBatchIsReplaced = V1_6 | V1_7 | V1_9;
     public const ApiVersion RescheduledAllocationsHaveDescription = V1_6 | V1_7 | V1_9;
     public const ApiVersion StoppedAllocationsKeepStates = V1_6 | V1_7 | V1_9;
+    public const ApiVersion EndOfStopReportsNoHealth = V1_6 | V1_7 | V1_9;
+    public const ApiVersion StoppedJobKeepsScalingEnabled = V1_6 | V1_7 | V1_9;
+    public const ApiVersion GroupsImplyConsulBlock = V1_7 | V1_9;
     public const ApiVersion UnknownAllocationsRecordNoAttempt = V1_6 | V1_7 | V1_9;
     public const ApiVersion ReconnectCancelsNoEvaluation = V1_6 | V1_7 | V1_9;
     public const ApiVersion JobVersionIsDeployedOnce = V1_6 | V1_7 | V1_9;

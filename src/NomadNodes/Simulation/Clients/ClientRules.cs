@@ -25,10 +25,8 @@ internal sealed class ClientRules
         _tasks = new TaskRun(alloc, _now, settings, context.UseJobTimes, RunLimit.Of(alloc, context.Version));
     }
 
-    // An allocation that is stopped before it is healthy gets no health. A real client reports it as unhealthy.
     private bool AwaitsHealth =>
         _alloc.ReportsHealthIn(_context.Version)
-        && !_alloc.IsServerTerminal
         && _alloc.DeploymentStatus?.Healthy is null
         && !(_context.UseJobTimes && HealthTimes.Of(_alloc) is null);
 
@@ -37,7 +35,9 @@ internal sealed class ClientRules
     /// <param name="node">The node of the allocation.</param>
     /// <param name="context">The state and the time.</param>
     /// <param name="settings">The settings with the delays.</param>
-    public static PlannedReport? Next(Allocation alloc, Node node, SimulationContext context, SimulationSettings settings)
+    /// <param name="stopSeen">The time at which the client has learned that the allocation should stop, or null for now.</param>
+    public static PlannedReport? Next(
+        Allocation alloc, Node node, SimulationContext context, SimulationSettings settings, Timestamp? stopSeen)
     {
         if (!CanReport(alloc, node))
         {
@@ -45,7 +45,7 @@ internal sealed class ClientRules
         }
 
         var rules = new ClientRules(alloc, context, settings);
-        return alloc.IsServerTerminal ? rules.EndBeforeStop() ?? rules.Stop() : alloc.ClientStatus switch
+        return alloc.IsServerTerminal ? rules.EndBeforeStop() ?? rules.Stop(stopSeen ?? rules._now) : alloc.ClientStatus switch
         {
             AllocClientStatus.Pending => rules.Start(),
             AllocClientStatus.Unknown => rules.Reconnect(),
@@ -80,11 +80,14 @@ internal sealed class ClientRules
 
     /// <summary>
     /// Gets an allocation that must end before this one starts, or null. Nomad: a client waits for the one that it replaces, even on
-    /// another node, and for those that it evicts.
+    /// another node, and for those that it evicts. A stop does not end this wait.
     /// </summary>
     public static UuidKey? Awaited(Allocation alloc, SimulationContext context)
     {
-        if (!context.UseJobTimes || alloc is not { ClientStatus: AllocClientStatus.Pending, IsServerTerminal: false })
+        // An allocation that has run is pending again during the shutdown_delay of its tasks.
+        if (!context.UseJobTimes
+            || alloc.ClientStatus != AllocClientStatus.Pending
+            || (alloc.IsServerTerminal && alloc.TaskStates?.Values.Any(static task => !task.StartedAt.IsZero) == true))
         {
             return null;
         }
@@ -99,7 +102,7 @@ internal sealed class ClientRules
     }
 
     // A lost allocation without task states never reached the client, so the client does not report on it.
-    private static bool CanReport(Allocation alloc, Node node) =>
+    public static bool CanReport(Allocation alloc, Node node) =>
         alloc is { IsOverForClient: false } and not { ClientStatus: AllocClientStatus.Lost, TaskStates: null }
         && node.Status is not (NodeStatus.Down or NodeStatus.Disconnected);
 
@@ -180,24 +183,28 @@ internal sealed class ClientRules
     }
 
     /// <summary>Nomad: the services are removed first, so that no new connections arrive during the shutdown_delay.</summary>
-    private PlannedReport Stop()
+    private PlannedReport Stop(Timestamp seen)
     {
         if (_tasks.IsStopping)
         {
-            return Continue(_tasks.NextChange() ?? _settings.StopDelay);
+            return ContinueStop(_tasks.NextChange() ?? _settings.StopDelay);
         }
 
-        if (!_context.UseJobTimes || _alloc.ClientStatus == AllocClientStatus.Pending || _alloc.DesiredTransition.NoShutdownDelay == true)
-        {
-            return Continue(_settings.StopDelay);
-        }
-
-        var delay = DueTime.Delay(_alloc.Group?.ShutdownDelay ?? 0);
         var hasReported = _alloc.ModifyIndex > _alloc.AllocModifyIndex;
-        var hasServices = !ServiceIndexes.ByAllocation.Group(_context.Snapshot.Services, UuidKey.Of(_alloc.ID)).IsEmpty;
-        return delay > TimeSpan.Zero && hasServices && !hasReported
+        var removesServices = _tasks.GroupDelay > TimeSpan.Zero
+            && _alloc.ClientStatus != AllocClientStatus.Pending
+            && !hasReported
+            && !ServiceIndexes.ByAllocation.Group(_context.Snapshot.Services, UuidKey.Of(_alloc.ID)).IsEmpty;
+        return removesServices
             ? new PlannedReport(TimeSpan.Zero, Report(AllocClientStatus.Running))
-            : Continue(_settings.StopDelay + delay);
+            : ContinueStop(DueTime.Left(seen, _settings.StopDelay + _tasks.GroupDelay, _now));
+    }
+
+    // Nomad: an allocation still becomes healthy if its tasks run long enough while it stops.
+    private PlannedReport ContinueStop(TimeSpan after)
+    {
+        var isWatched = _context.UseJobTimes && AwaitsHealth && _alloc.ClientStatus == AllocClientStatus.Running && !_tasks.HasDeadMainTask;
+        return isWatched && JudgeHealth(after) is { } verdict ? verdict : Continue(after);
     }
 
     private PlannedReport Continue(TimeSpan after)
@@ -206,11 +213,23 @@ internal sealed class ClientRules
         return Planned(after);
     }
 
-    // Nomad: an allocation that ends by itself before it is healthy is unhealthy.
     private PlannedReport Planned(TimeSpan after, bool? healthy = null)
     {
         var status = _tasks.Status;
-        return new PlannedReport(after, Report(status, IsFinal(status) && AwaitsHealth ? false : healthy));
+        return new PlannedReport(after, Report(status, AwaitsHealth && HasEndedUnhealthy(status) ? false : healthy));
+    }
+
+    // Nomad: an allocation that ends before it is healthy is unhealthy. In a stop, the end of its first main task is enough.
+    private bool HasEndedUnhealthy(string status)
+    {
+        if (!_alloc.IsServerTerminal)
+        {
+            return IsFinal(status);
+        }
+
+        return _tasks.HasDeadMainTask
+            && HealthTimes.Of(_alloc) is not null
+            && !(IsFinal(status) && _context.Version.Has(VersionRules.EndOfStopReportsNoHealth));
     }
 
     // A lost allocation stays lost until its tasks have ended, because its resources may be in use again.

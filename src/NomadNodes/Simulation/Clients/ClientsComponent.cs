@@ -26,6 +26,9 @@ internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentState
     // The allocations that cannot start yet, by the one whose end they wait for.
     private readonly Dictionary<UuidKey, HashSet<UuidKey>> _waiting = [];
 
+    // When the clients have learned of stops. The shutdown_delay of a group begins then, and no later report or wait extends it.
+    private readonly Dictionary<UuidKey, Timestamp> _stopsSeen = [];
+
     public string Name => "clients";
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
@@ -42,6 +45,7 @@ internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentState
         _reports.Clear();
         _silentReports.Clear();
         _waiting.Clear();
+        _stopsSeen.Clear();
         foreach (var (key, _) in snapshot.Allocs.Rows)
         {
             _changedAllocs.Add(key);
@@ -135,7 +139,17 @@ internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentState
 
     private void Plan(SimulationContext context, UuidKey id)
     {
-        if (context.Snapshot.Allocs.Find(id)?.Record is { } alloc && ClientRules.Awaited(alloc, context) is { } awaited)
+        var alloc = context.Snapshot.Allocs.Find(id)?.Record;
+        if (context.UseJobTimes && alloc is { IsServerTerminal: true } && IsSeenByClient(context, alloc))
+        {
+            _stopsSeen.TryAdd(id, Timestamp.FromDateTimeOffset(context.Now));
+        }
+        else
+        {
+            _stopsSeen.Remove(id);
+        }
+
+        if (alloc is not null && ClientRules.Awaited(alloc, context) is { } awaited)
         {
             _reports.Remove(id);
             (CollectionsMarshal.GetValueRefOrAddDefault(_waiting, awaited, out _) ??= []).Add(id);
@@ -148,6 +162,12 @@ internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentState
         {
             _reports.Remove(id);
         }
+    }
+
+    private bool IsSeenByClient(SimulationContext context, Allocation alloc)
+    {
+        var id = UuidKey.Of(alloc.NodeID);
+        return context.Snapshot.Nodes.Find(id)?.Record is { } node && ClientRules.CanReport(alloc, node) && !agents.Of(id).Silent;
     }
 
     // Extends the delay by a random time, up to the limit in the settings.
@@ -166,7 +186,7 @@ internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentState
 
         return agents.Of(UuidKey.Of(node.ID)).HasLostTasks(node) && ClientRules.AfterReboot(alloc, node, context, settings) is { } update
             ? new PlannedReport(TimeSpan.Zero, update, IsAfterReboot: true)
-            : ClientRules.Next(alloc, node, context, settings);
+            : ClientRules.Next(alloc, node, context, settings, _stopsSeen.TryGetValue(id, out var seen) ? seen : null);
     }
 
     private List<ClientUpdate> ReportsAfterReboot(SimulationContext context, UuidKey id)

@@ -21,8 +21,13 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
 
     public IReadOnlyDictionary<string, TaskState>? States => _changed ?? alloc.TaskStates;
 
-    /// <summary>Gets whether no task waits for a prestart task, and none has failed.</summary>
-    public bool HasStarted => _tasks.All(task => task.IsPoststop || StateOf(task) is { State: not ClientTasks.Pending, Failed: false });
+    /// <summary>Gets whether no task waits for a prestart task, and none has ended the others.</summary>
+    public bool HasStarted => _tasks.All(task => task.IsPoststop || (StateOf(task).State != ClientTasks.Pending && !HasEndedOthers(task)));
+
+    public bool HasDeadMainTask => _tasks.Any(task => task.IsMain && IsDead(task));
+
+    /// <summary>Gets the time that the client waits before it kills the first task.</summary>
+    public TimeSpan GroupDelay => ShutdownDelay(alloc.Group?.ShutdownDelay ?? 0);
 
     /// <summary>Gets whether the client has begun to stop the tasks.</summary>
     public bool IsStopping => !_tasks.Any(IsWorking) || _tasks.Any(task => IsWorking(task) && StateOf(task).KillingSince is not null);
@@ -155,16 +160,22 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
 
     private List<TaskChange> Changes()
     {
-        var failed = _tasks.FirstOrDefault(task => !task.IsPoststop && StateOf(task) is { State: ClientTasks.Dead, Failed: true });
+        var cause = _tasks.Where(HasEndedOthers).MaxBy(task => StateOf(task).Failed);
         // A kill goes on even if an update of the job has raised the limit.
         var mustEnd = alloc.IsServerTerminal || HasExceededLimit || (limit is not null && IsStopping);
-        if (failed is null && !mustEnd && _tasks.Any(task => IsWorking(task) && !task.IsSidecar))
+        if (cause is null && !mustEnd && _tasks.Any(task => IsWorking(task) && !task.IsSidecar))
         {
             return Progress();
         }
 
-        return _tasks.Any(IsWorking) ? Kills(failed) : [.. _tasks.Where(task => !IsDead(task)).Select(Poststop)];
+        return _tasks.Any(IsWorking) ? Kills(cause) : [.. _tasks.Where(task => !IsDead(task)).Select(Poststop)];
     }
+
+    // A leader with a lifecycle hook needs a run_for. Without one, its early exit is only a default, and must not end a service.
+    private bool HasEndedOthers(JobTask task) =>
+        !task.IsPoststop
+        && StateOf(task) is { State: ClientTasks.Dead } state
+        && (state.Failed || (task.Leader && state.KillingSince is null && (task.IsMain || TaskConfig.RunFor(task) is not null)));
 
     // Nomad: poststop tasks do not start after the max_run_duration has ended the work.
     private TaskChange Poststop(JobTask task)
@@ -187,8 +198,7 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
     {
         var mayStartMain = _tasks.All(task => !task.IsPrestart || task.IsSidecar || IsDead(task));
         var hasMainStarted = _tasks.All(task => !task.IsMain || StateOf(task).State != ClientTasks.Pending);
-        var mainEnd = hasMainStarted ? MainEnd() : null;
-        List<TaskChange> changes = [];
+        var changes = hasMainStarted ? MainExits() : [];
         foreach (var task in _tasks.Where(IsWorking))
         {
             if (StateOf(task).State == ClientTasks.Pending)
@@ -198,30 +208,32 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
                     changes.Add(Start(task));
                 }
             }
-            else if (task.IsMain ? mainEnd is not null : !task.IsSidecar)
+            else if (!task.IsMain && !task.IsSidecar)
             {
-                changes.Add(Exit(task, task.IsMain ? mainEnd : null));
+                changes.Add(Exit(task));
             }
         }
 
         return changes;
     }
 
-    /// <summary>Gets the time until the main tasks end, or null if they do not. They end together, with the last one.</summary>
-    private TimeSpan? MainEnd()
+    /// <summary>
+    /// The main tasks exit together: with the first one that is the leader or fails, or else with the last one. Those whose time has not
+    /// come by then are left to be killed.
+    /// </summary>
+    private List<TaskChange> MainExits()
     {
-        var longest = TimeSpan.Zero;
-        foreach (var task in _tasks.Where(task => task.IsMain && !IsDead(task)))
+        var running = _tasks.Where(task => task.IsMain && !IsDead(task)).ToList();
+        var finite = running.FindAll(task => DurationOf(task) is not null);
+        var deciding = finite.Where(task => task.Leader || TaskConfig.ExitCode(task) != 0).MinBy(ExitTimeOf)
+            ?? (finite.Count == running.Count ? finite.MaxBy(ExitTimeOf) : null);
+        if (deciding is null)
         {
-            if (DurationOf(task) is not { } duration)
-            {
-                return null;
-            }
-
-            longest = TimeSpan.FromTicks(Math.Max(longest.Ticks, DueTime.Left(StartOf(task), duration, now).Ticks));
+            return [];
         }
 
-        return longest;
+        var after = DueTime.Left(StartOf(deciding), DurationOf(deciding)!.Value, now);
+        return [.. finite.Where(task => ExitTimeOf(task) <= ExitTimeOf(deciding)).Select(task => Exit(task, after))];
     }
 
     private TimeSpan? DurationOf(JobTask main) =>
@@ -241,17 +253,21 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
         _ => 1,
     };
 
-    private List<TaskChange> Kills(JobTask? failed)
+    /// <param name="cause">The task whose end kills the others, or null. Nomad: the delays and the order are those of a stop.</param>
+    private List<TaskChange> Kills(JobTask? cause)
     {
-        // After the failure of a task, all other tasks are killed at once.
-        var turns = _tasks.Where(IsWorking).ToLookup(task => failed is null ? KillOrderOf(task) : 0);
+        var failed = cause is not null && StateOf(cause).Failed ? cause : null;
+        var delay = cause is not null && !alloc.IsServerTerminal && HasProcesses
+            ? DueTime.Left(StateOf(cause).FinishedAt, GroupDelay, now)
+            : TimeSpan.Zero;
+        var turns = _tasks.Where(IsWorking).ToLookup(KillOrderOf);
         var hasLeader = _tasks.Any(task => task.Leader);
         return
         [
             .. from task in turns.MinBy(turn => turn.Key)!
                select StateOf(task).KillingSince is { } since
                    ? EndKill(task, since)
-                   : new TaskChange(task, TimeSpan.Zero, state => BeginKill(task, state, ReasonFor(task, failed, hasLeader))),
+                   : new TaskChange(task, delay, state => BeginKill(task, state, ReasonFor(task, failed, hasLeader))),
         ];
     }
 
@@ -262,7 +278,7 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
         var isForced = needed > timeout;
         return new(
             task,
-            DueTime.Left(since, ShutdownDelayOf(task) + (isForced ? timeout : needed), now),
+            DueTime.Left(since, ShutdownDelay(task.ShutdownDelay) + (isForced ? timeout : needed), now),
             state => isForced ? state.ForceKill(now) : state.EndKill(task, now));
     }
 
@@ -297,8 +313,8 @@ internal sealed class TaskRun(Allocation alloc, Timestamp now, SimulationSetting
             $"{verb} shutdown delay", $"{verb} shutdown_delay of {GoDuration.Format(task.ShutdownDelay)} before killing the task.", now));
     }
 
-    private TimeSpan ShutdownDelayOf(JobTask task) =>
-        usesJobTimes && alloc.DesiredTransition.NoShutdownDelay != true ? DueTime.Delay(task.ShutdownDelay) : TimeSpan.Zero;
+    private TimeSpan ShutdownDelay(long nanoseconds) =>
+        usesJobTimes && alloc.DesiredTransition.NoShutdownDelay != true ? DueTime.Delay(nanoseconds) : TimeSpan.Zero;
 
     private bool IsDead(JobTask task) => StateOf(task).State == ClientTasks.Dead;
 

@@ -79,6 +79,49 @@ public sealed class TaskOrderTests
         Assert.Equal([killing, terminated, "Task successfully killed"], state.Events!.Skip(3).Select(one => one.DisplayMessage));
     }
 
+    [Theory]
+    [InlineData("batch", "\"Leader\": true,", 0, "complete", "Leader Task Dead")]
+    [InlineData("batch", """ "Leader": true, "Lifecycle": {"Hook": "poststart"}, """, 0, "complete", "Leader Task Dead")]
+    [InlineData("batch", "\"Leader\": true,", 1, "failed", "Sibling Task Failed")]
+    [InlineData("batch", "", 1, "failed", "Sibling Task Failed")]
+    [InlineData("service", "", 1, "failed", "Sibling Task Failed")]
+    public async Task LeaderOrFailure_EndsTheOtherTasks_LikeAStop(string type, string role, int exitCode, string status, string reason)
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1, new() { UseJobTimes = true });
+        await cluster.RegisterJobAsync(
+            $$"""
+            {"ID": "web", "Type": "{{type}}", "TaskGroups": [{"Name": "g", "ShutdownDelay": 7000000000, "Tasks": [
+              {"Name": "first", "Driver": "mock_driver", {{role}} "Config": {"run_for": "5s", "exit_code": {{exitCode}} } },
+              {"Name": "logs", "Driver": "mock_driver", "Config": {"run_for": "1h", "exit_code": 2, "kill_after": "4s"} },
+              {"Name": "side", "Driver": "mock_driver", "Lifecycle": {"Hook": "prestart", "Sidecar": true} }]}]}
+            """);
+
+        await cluster.AdvanceAsync(16);
+        Assert.Equal("running: first dead, logs running, side running", StatesOf(cluster));
+        await cluster.AdvanceAsync(1);
+
+        Assert.Equal($"{status}: first dead, logs dead, side dead", StatesOf(cluster));
+        Assert.Equal($"{Started}, Terminated", EventsOf(cluster, "first"));
+        Assert.Equal($"{Started}, {reason}, Killing, Terminated, Killed", EventsOf(cluster, "logs"));
+        Assert.Equal(EventsOf(cluster, "logs"), EventsOf(cluster, "side"));
+    }
+
+    [Fact]
+    public async Task LeaderWithAHook_EndsNoService_WithoutARunFor()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterJobAsync(
+            """
+            {"ID": "web", "TaskGroups": [{"Name": "g", "Tasks": [
+              {"Name": "main", "Driver": "mock_driver"},
+              {"Name": "after", "Driver": "mock_driver", "Leader": true, "Lifecycle": {"Hook": "poststart"}}]}]}
+            """);
+
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal("running: after dead, main running", StatesOf(cluster));
+    }
+
     private static async Task<LiveCluster> StartAsync(string type, string main, string prestart)
     {
         var cluster = await LiveCluster.StartAsync(nodes: 1);
