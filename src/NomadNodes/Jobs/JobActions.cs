@@ -33,7 +33,7 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
             };
             if (forceReschedule)
             {
-                ForceReschedule(write, key, index);
+                ForceReschedule(write, job, index);
             }
 
             // Nomad: also if no allocation has changed.
@@ -63,10 +63,12 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
             return index;
         });
 
-    private static void ForceReschedule(WriteTransaction write, JobKey key, ulong index)
+    /// <summary>Nomad: this overrides delays and used attempts, but skips a group whose current version has no rescheduling.</summary>
+    private static void ForceReschedule(WriteTransaction write, Job job, ulong index)
     {
-        foreach (var alloc in write.AllocsOfJob(key)
+        foreach (var alloc in write.AllocsOfJob(new JobKey(job.Namespace, job.ID))
             .Where(alloc => alloc.ClientStatus == AllocClientStatus.Failed && alloc.NextAllocation.Length == 0)
+            .Where(alloc => job.FindGroup(alloc.TaskGroup)?.ReschedulePolicy is { Unlimited: true } or { Attempts: > 0 })
             .ToList())
         {
             var marked = alloc with
@@ -103,7 +105,7 @@ internal sealed class EvalOptions
     public static readonly GoObject<EvalOptions> Form = new GoObject<EvalOptions>("structs.EvalOptions")
         .Bool("ForceReschedule", (r, v) => r.ForceReschedule = v);
 
-    /// <summary>Gets whether failed allocations are replaced at once, regardless of their reschedule policy.</summary>
+    /// <summary>Gets whether failed allocations are replaced at once, even if they have no attempt left.</summary>
     public bool ForceReschedule { get; private set; }
 }
 

@@ -1,5 +1,6 @@
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
+using NomadNodes.Tests.Jobs;
 
 namespace NomadNodes.Tests.Scheduling;
 
@@ -60,15 +61,15 @@ public sealed class SpecChangesTests
     [InlineData("tasks", true)]
     [InlineData("job meta", true)]
     [InlineData("disk", true)]
-    [InlineData("group consul", true)]
+    [InlineData("group consul", false)]
     [InlineData("networks", true)]
     [InlineData("volumes", true)]
     [InlineData("artifacts", true)]
     [InlineData("no artifacts", false)]
-    [InlineData("task consul", true)]
+    [InlineData("task consul", false)]
     [InlineData("plugin", true)]
-    [InlineData("payload", true)]
-    [InlineData("lifecycle", true)]
+    [InlineData("payload", false)]
+    [InlineData("lifecycle", false)]
     [InlineData("schedule", true)]
     [InlineData("secrets", true)]
     [InlineData("templates", true)]
@@ -104,6 +105,32 @@ public sealed class SpecChangesTests
         var after = Make.Job().WithTask(task => task with { Config = Map(("b", "2"), ("a", "1")), Env = new Dictionary<string, string>() });
 
         Assert.False(SpecChanges.NeedReplacement(before, after, "g", ApiVersion.Default));
+    }
+
+    [Fact]
+    public void NeedReplacement_ForAFirstPartition_OnlyWhereAGroupImpliesItsConsulBlock()
+    {
+        var after = Make.Job().WithGroup(group => group with { Consul = Map(("Partition", "p")) });
+
+        var replacing = VersionRules.Columns.Where(column => SpecChanges.NeedReplacement(Make.Job(), after, "g", column.Version));
+
+        Assert.Equal(["1.7.7", "1.9.7"], replacing.Select(column => column.Release));
+    }
+
+    [Fact]
+    public void NeedReplacement_DoesNot_ForWhatOnlyAStoredJobLacksOrHas()
+    {
+        var sent = SentJobs.Canonical(SentJobs.OfTask(
+            """ "Identities": [{"Name": "x", "ChangeSignal": "sighup"}] """, """ "RestartPolicy": {"RenderTemplates": true} """));
+        var stored = sent.WithTask(task => task with
+        {
+            Identity = null,
+            LogConfig = null,
+            RestartPolicy = null,
+            Identities = [new() { Name = "x", ChangeSignal = "sighup" }, new() { Name = "vault_default" }],
+        });
+
+        Assert.False(SpecChanges.NeedReplacement(stored, sent, "g", ApiVersion.Default));
     }
 
     private static AnyValue Map(params (string Name, object? Value)[] members) =>

@@ -64,6 +64,21 @@ public sealed class PeriodicLauncherTests
         Assert.Equal("running", Assert.Single(Children(cluster)).Status);
     }
 
+    [Fact]
+    public async Task ParameterizedJob_LaunchesOnlyThroughADispatchedChild()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterAsync("", $$""" "Type": "batch", "ParameterizedJob": {}, "Periodic": { {{EachTenMinutes}} } """);
+        await cluster.AdvanceAsync(15 * 60);
+        Assert.Empty(Children(cluster));
+
+        await cluster.Bench.Get<JobDispatches>().DispatchAsync(new JobKey("default", "web"), new(), "", isOfManagement: true);
+        var dispatched = Assert.Single(Children(cluster));
+        await cluster.AdvanceAsync(10 * 60);
+
+        Assert.Equal($"{dispatched.ID}/periodic-1767226800", Assert.Single(Tables.RecordsOf(cluster.State.Allocs)).JobID);
+    }
+
     private static async Task<LiveCluster> StartAsync(string periodic, string runFor = "1s")
     {
         var cluster = await LiveCluster.StartAsync(nodes: 1);

@@ -1,5 +1,4 @@
 using NomadNodes.Model;
-using NomadNodes.Scheduling;
 
 namespace NomadNodes.Jobs;
 
@@ -39,13 +38,7 @@ internal static class PlanDiff
         return diff with
         {
             Fields = [.. diff.Fields.Select(field => Annotate(field, old, now))],
-            Tasks =
-            [
-                .. diff.Tasks.Select(task => task with
-                {
-                    Annotations = Annotate(task, Find(old, task.Name), Find(now, task.Name), version) is { } text ? [text] : null,
-                }),
-            ],
+            Tasks = [.. diff.Tasks.Select(task => task with { Annotations = Annotate(task, version) is { } text ? [text] : null })],
             Updates = updates is null ? null : Count(updates),
         };
     }
@@ -61,15 +54,20 @@ internal static class PlanDiff
         return field with { Annotations = [grows ? ForcesCreate : ForcesDestroy] };
     }
 
-    private static string? Annotate(TaskDiff diff, JobTask? old, JobTask? now, ApiVersion version) => diff.Type switch
+    private static string? Annotate(TaskDiff diff, ApiVersion version) => diff.Type switch
     {
         DiffType.None => null,
         DiffType.Added => ForcesCreate,
         DiffType.Deleted => ForcesDestroy,
-        _ => SpecChanges.NeedReplacement(old!, now!, version) ? ForcesReplacement : ForcesInPlace,
+        _ => LooksInPlace(diff, version) ? ForcesInPlace : ForcesReplacement,
     };
 
-    private static JobTask? Find(TaskGroup? group, string name) => group?.Tasks?.FirstOrDefault(task => task.Name == name);
+    /// <summary>Nomad: the annotation of a task can contradict what the scheduler does, and so the counts of the group.</summary>
+    private static bool LooksInPlace(TaskDiff diff, ApiVersion version) =>
+        diff.Fields.All(field => field.Name == nameof(JobTask.KillTimeout))
+        && diff.Objects.All(block =>
+            block.Name is "Constraint" or "Service" or "Lifecycle" or "CSIPluginConfig"
+            || (block.Name == "Affinity" && !version.Has(VersionRules.NewPreferenceReplacesAllocations)));
 
     private static Dictionary<string, long>? Count(DesiredUpdates updates)
     {

@@ -51,7 +51,7 @@ internal sealed class JobDispatches(StateStore store, Func<Guid> newId, JobLimit
                 Meta = Merge(job.Meta, request.Meta),
                 Priority = request.Priority == 0 ? job.Priority : request.Priority,
             });
-            return new JobDispatchResponse(id, evalId, index, index, index);
+            return new JobDispatchResponse(id, evalId, evalId.Length == 0 ? 0 : index, index, index);
         });
 
     private ApiError? Check(Job job, JobDispatchRequest request)
@@ -164,7 +164,7 @@ internal sealed class JobDispatchRequest
 
 /// <summary>The response to a dispatch.</summary>
 /// <param name="DispatchedJobID">The ID of the child.</param>
-/// <param name="EvalID">The ID of the evaluation, or an empty string if the child already existed.</param>
+/// <param name="EvalID">The ID of the evaluation, or an empty string if the child is periodic or already existed.</param>
 /// <param name="EvalCreateIndex">The index of the evaluation, or 0 if there is none.</param>
 /// <param name="JobCreateIndex">The CreateIndex of the child.</param>
 /// <param name="Index">The index of the write.</param>

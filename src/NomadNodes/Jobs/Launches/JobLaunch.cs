@@ -14,7 +14,7 @@ internal static class JobLaunch
     /// <param name="evalId">The evaluation's ID.</param>
     /// <param name="trigger">One of <see cref="EvalTrigger"/>.</param>
     /// <param name="change">Changes the copy.</param>
-    /// <returns>The index of the write, and the ID of the evaluation.</returns>
+    /// <returns>The index of the write, and the ID of the evaluation. That is empty for a child that is periodic itself.</returns>
     public static (ulong Index, string EvalId) Run(
         WriteTransaction write, Job parent, string id, string evalId, string trigger, Func<Job, Job> change)
     {
@@ -25,19 +25,24 @@ internal static class JobLaunch
             Name = id,
             ParentID = parent.ID,
             Stable = false,
-            Status = JobStatus.Pending,
             SubmitTime = write.Now.ToUnixNanoseconds(),
             CreateIndex = index,
             ModifyIndex = index,
             JobModifyIndex = index,
             VersionTag = null,
         });
-        var eval = NewEvaluation.Of(evalId, child, trigger, index, write.Now) with { JobModifyIndex = index };
-        write.Evals.Put(eval, index);
+        child = child with { Status = JobStatusRule.OfNew(child) };
+        Evaluation? eval = null;
+        if (!child.IsLaunchedLater)
+        {
+            eval = NewEvaluation.Of(evalId, child, trigger, index, write.Now) with { JobModifyIndex = index };
+            write.Evals.Put(eval, index);
+        }
+
         write.Jobs.Put(child, index);
         JobSummaries.Put(write, child, index);
         ChildSummaries.Count(write, child, before: "", child.Status);
         JobEvents.Record(write, EventType.JobRegistered, child, eval);
-        return (index, eval.ID);
+        return (index, eval?.ID ?? "");
     }
 }

@@ -9,8 +9,8 @@ namespace NomadNodes.Jobs;
 /// <summary>Launches periodic jobs. Each launch creates a copy of the job as its child.</summary>
 internal sealed class PeriodicLaunches(StateStore store, Func<Guid> newId)
 {
-    /// <summary>Gets whether the job launches children automatically.</summary>
-    public static bool IsActive(Job job) => job is { Stop: false, Periodic.Enabled: true };
+    /// <summary>Gets whether the job launches children automatically. Nomad: a parameterized one leaves that to its children.</summary>
+    public static bool IsActive(Job job) => job is { Stop: false, Periodic.Enabled: true, IsParameterized: false };
 
     /// <summary>
     /// Launches the job if it is still active. Nomad: with prohibit_overlap, the launch is skipped if a child is not dead. Returns the

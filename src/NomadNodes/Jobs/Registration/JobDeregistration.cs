@@ -53,6 +53,11 @@ internal static class JobDeregistration
             ModifyIndex = index,
             JobModifyIndex = index,
         };
+        if (!write.Version.Has(VersionRules.StoppedJobKeepsScalingEnabled))
+        {
+            stopped = ScalingPolicies.Disable(write, stopped);
+        }
+
         stopped = stopped with { Status = JobStatusRule.Of(write, stopped) };
         JobVersions.Put(write, stopped, job);
         ChildSummaries.Count(write, job, job.Status, stopped.Status);

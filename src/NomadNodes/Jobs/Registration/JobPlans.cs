@@ -73,8 +73,9 @@ internal sealed class JobPlans(
         };
     }
 
+    // Nomad: also for a parameterized job, which is not launched.
     private Timestamp NextLaunch(Job job) =>
-        PeriodicLaunches.IsActive(job) && CronSchedule.Next(job.Periodic!, clock.GetUtcNow()) is { } next
+        job is { Stop: false, Periodic.Enabled: true } && CronSchedule.Next(job.Periodic, clock.GetUtcNow()) is { } next
             ? Timestamp.FromDateTimeOffset(next)
             : default;
 }

@@ -53,7 +53,7 @@ internal static class JobRegistrationRules
         }
 
         return JobErrors.KindChanged("periodic", known.Periodic is not null, job.Periodic is not null)
-            ?? JobErrors.KindChanged("parameterized", IsParameterized(known), IsParameterized(job));
+            ?? JobErrors.KindChanged("parameterized", known.IsParameterized, job.IsParameterized);
     }
 
     /// <summary>Returns the errors of the namespace and the node pool, which can change after a version of the job was stored.</summary>
@@ -73,8 +73,6 @@ internal static class JobRegistrationRules
         write.NodePools.Find(new TextKey(job.NodePool)) is null ? JobErrors.NoPool(job.ID, job.NodePool) : null;
 
     // Nomad: a dispatched job has the block of its parent, but is not parameterized. So it cannot be registered again with that block.
-    private static bool IsParameterized(Job job) => job is { ParameterizedJob: not null, Dispatched: false };
-
     private static ValidationErrors PlaceErrors(WriteTransaction write, Job job)
     {
         var errors = new ValidationErrors();

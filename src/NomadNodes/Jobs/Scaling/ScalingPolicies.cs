@@ -31,6 +31,13 @@ internal static class ScalingPolicies
         return Change(job, group => Put(write, job, group));
     }
 
+    /// <summary>Disables the policies of a job, and returns the job with them. A launched child has no stored ones.</summary>
+    public static Job Disable(WriteTransaction write, Job job) => Change(job, group =>
+    {
+        var disabled = group.Scaling! with { Enabled = false };
+        return Find(write, job, group.Name) is null ? disabled : Put(write, job, group with { Scaling = disabled });
+    });
+
     private static ScalingPolicy Put(WriteTransaction write, Job job, TaskGroup group)
     {
         var known = Find(write, job, group.Name);
