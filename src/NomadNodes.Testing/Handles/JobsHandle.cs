@@ -61,14 +61,30 @@ public sealed class JobsHandle
         }
 
         var running = await WaitForRunningAsync(id, timeout, job.Namespace, cancellationToken);
+        if (job.Version > 0)
+        {
+            // Until the scheduler has seen an update, the old allocations run, and the new version has no deployment.
+            await _link.WaitAsync<IReadOnlyList<Evaluation>>(
+                PathOf(id, "/evaluations", job.Namespace),
+                all => !all!.Any(one => one.CreateIndex == job.JobModifyIndex && one.Status == "pending"),
+                $"the evaluation of job {id}",
+                timeout,
+                cancellationToken,
+                about: id);
+        }
+
         await _link.WaitAsync<IReadOnlyList<Deployment>>(
             PathOf(id, "/deployments", job.Namespace),
-            all => AreSuccessful(all!),
+            all => IsDeployed(job, all!),
             $"the deployment of job {id}",
             timeout,
             cancellationToken,
             about: id);
-        return running;
+
+        // The deployment of an update can have replaced the allocations.
+        return job is { Version: > 0, Type: "service" or "system" }
+            ? await WaitForRunningAsync(id, timeout, job.Namespace, cancellationToken)
+            : running;
     }
 
     /// <summary>Registers a job in the JSON form of Nomad's API, without the surrounding <c>Job</c> member.</summary>
@@ -175,12 +191,12 @@ public sealed class JobsHandle
 
         async Task<bool> IsHealthyAsync() =>
             IsRunning(job, await AllocationsAsync(job.ID, job.Namespace, cancellationToken))
-            && AreSuccessful(
-                await _link.GetAsync<IReadOnlyList<Deployment>>(PathOf(job.ID, "/deployments", job.Namespace), cancellationToken));
+            && IsDeployed(
+                job, await _link.GetAsync<IReadOnlyList<Deployment>>(PathOf(job.ID, "/deployments", job.Namespace), cancellationToken));
     }
 
-    private static bool AreSuccessful(IReadOnlyList<Deployment> deployments) =>
-        deployments.All(one => one.Status is "successful" or "cancelled");
+    private static bool IsDeployed(NomadJob job, IReadOnlyList<Deployment> deployments) =>
+        deployments.All(one => one.JobVersion != job.Version || one.Status is "successful" or "cancelled");
 
     private static bool IsRunning(NomadJob job, IReadOnlyList<NomadAllocation> allocations)
     {
@@ -195,5 +211,7 @@ public sealed class JobsHandle
     private static string PathOf(string id, string part, string @namespace) =>
         LinkPath.WithQuery($"/v1/job/{LinkPath.Segment(id)}{part}", ("namespace", @namespace));
 
-    private sealed record Deployment(string Status);
+    private sealed record Deployment(ulong JobVersion, string Status);
+
+    private sealed record Evaluation(ulong CreateIndex, string Status);
 }

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.Testing.Builders;
+using NomadNodes.Testing.Records;
 using NomadNodes.Testing.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
@@ -19,6 +21,34 @@ public sealed class JobsHandleTests
 
         Assert.Equal(["web.group[0]", "web.group[1]", "web.group[2]"], running.Select(one => one.Name).Order());
         Assert.All(running, one => Assert.Equal(("running", "run"), (one.ClientStatus, one.DesiredStatus)));
+    }
+
+    [Fact]
+    public async Task RunAsync_ConsidersOnlyTheDeploymentOfItsVersion()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.UseJobTimes) = (ClockMode.Manual, true));
+        await nomad.Nodes.AddAsync();
+        await RunAsync(j => j.WithMeta("v", "0"));
+
+        await Assert.ThrowsAsync<NomadTimeoutException>(() => RunAsync(j => j.Ending(TimeSpan.FromSeconds(1), exitCode: 1)));
+        var running = await RunAsync(j => j.WithMeta("v", "3"));
+
+        Assert.True(Assert.Single(running).DeploymentStatus?.Healthy);
+
+        Task<IReadOnlyList<NomadAllocation>> RunAsync(Action<JobBuilder> build) => nomad.Jobs.RunAsync(
+            "web", build: j => build(j.WithInGroup("Update", new JsonObject { ["AutoRevert"] = true, ["ProgressDeadline"] = 0 })));
+    }
+
+    [Fact]
+    public async Task RunAsync_ReturnsTheAllocationsOfAnUpdate()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.StartDelay = TimeSpan.Zero);
+        await nomad.Nodes.AddAsync();
+        var old = await nomad.Jobs.RunAsync("web", 2);
+
+        var running = await nomad.Jobs.RunAsync("web", 2, j => j.WithMeta("v", "1"));
+
+        Assert.Equal(4, old.Concat(running).DistinctBy(one => one.ID).Count());
     }
 
     [Fact]
