@@ -8,7 +8,7 @@ using static NomadNodes.Testing.Tests.Hosts.HostKit;
 
 namespace NomadNodes.Testing.Tests.Hosts;
 
-/// <summary>Details of the framework's host that the fixture depends on (docs/architecture.md).</summary>
+/// <summary>Details of the framework's host that the fixture depends on (src/NomadNodes.Testing/INTERNALS.md).</summary>
 public sealed class FrameworkHostTests
 {
     [Fact]
