@@ -13,7 +13,6 @@ internal static class MovedPages
         "parallel-suites.md" => ("ci.md", "#run-suites-in-parallel"),
         "platforms.md" => ("install.md", "#requirements"),
         "releasing.md" => ("install.md", "#what-has-run-where"),
-        "upgrade.md" => ("CHANGELOG.md", ""),
         "watch-nodes.md" => ("find-nodes.md", "#blocking-queries"),
         _ => null,
     };
