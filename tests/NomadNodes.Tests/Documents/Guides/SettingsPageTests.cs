@@ -50,6 +50,24 @@ public sealed class SettingsPageTests : IDisposable
         Assert.Contains(output.Split('\n'), example.Shows);
     }
 
+    [ToolsFact(Needs.Signals, "sh", "jq")]
+    public async Task JsonExample_KeepsOnlyTheLogEntries()
+    {
+        var example = Page.BlockWith("--Log:Json");
+        var commands = example.Text.Split('|', StringSplitOptions.TrimEntries);
+        using var agent = await StartAsync(example with { Text = $"{commands[0]} --Log:Level debug" });
+        using var client = agent.CreateClient();
+        await client.GetStringAsync("/v1/node/pools");
+        var (_, output, _) = await agent.StopAsync();
+        await _terminal.SaveAsync("output", output);
+
+        var entries = await _terminal.RunAsync($"{commands[1]} <output");
+
+        Assert.Contains("Stopping.", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("Stopping.", entries, StringComparison.Ordinal);
+        Assert.Contains("/v1/node/pools", entries, StringComparison.Ordinal);
+    }
+
     private Task<AgentProcess> StartAsync(CommandBlock command) =>
         AgentProcess.StartAsync(_terminal.Directory, command.Text.Trim().Split(' ')[1..]);
 }
