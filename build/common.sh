@@ -20,6 +20,16 @@ wait_for_server() {
     done
 }
 
+# example PAGE HEADING [NUMBER]: prints a block of bash, C#, XML or a diff from this section. The default is its first.
+example() {
+    awk -v heading="$2" -v number="${3:-1}" '
+        /^```$/ && found { exit }
+        found { print; next }
+        sub(/^#+ /, "") { inside = ($0 == heading) }
+        inside && /^```(bash|csharp|xml|diff)$/ { found = (++count == number) }
+        END { exit !found }' "$repository/$1" || fail "$1 has no example ${3:-1} in the section '$2'"
+}
+
 # install_tools NAME PACKAGE...: installs packages of conda-forge in artifacts/NAME, unless it has them, and puts them on the PATH.
 install_tools() {
     local folder=$repository/artifacts/$1 installer

@@ -10,16 +10,6 @@ touch "$log"
 server=
 trap '[ $? -eq 0 ] || cat "$log" >&2; stop_server; rm -rf "$scratch"' EXIT
 
-# example PAGE HEADING [NUMBER]: prints a block of bash, C#, XML or a diff from this section. The default is its first.
-example() {
-    awk -v heading="$2" -v number="${3:-1}" '
-        /^```$/ && found { exit }
-        found { print; next }
-        sub(/^#+ /, "") { inside = ($0 == heading) }
-        inside && /^```(bash|csharp|xml|diff)$/ { found = (++count == number) }
-        END { exit !found }' "$repository/$1" || fail "$1 has no example ${3:-1} in the section '$2'"
-}
-
 # run PAGE HEADING [NUMBER]: runs the block in this shell, so its folder and its variables stay.
 run() {
     local commands since=$SECONDS
@@ -117,6 +107,9 @@ run docs/install.md "One file"
 installed ~/.local/bin
 run docs/install.md "A wheel for Python"
 ls wheels/pytest_nomadnodes-*.whl >"$log"
+# build/npm-archives-check.sh follows the rest of this section.
+run docs/install.md "Archives for npm"
+ls artifacts/npm/nomadnodes-linux-*.tgz >"$log"
 run docs/ci.md "Get the program"
 installed ~/nomadnodes/server
 

@@ -40,4 +40,4 @@ if grep -v '^ \|^$' <<<"$report" | grep -vFf build/unlinted.txt; then
 fi
 # The types of Node.js would conflict with those of the browser.
 "${tsc[@]}" --lib esnext --types node --typeRoots build/javascript/node_modules/@types samples/javascript/*.mjs \
-    fixtures/javascript/index.{js,d.ts} fixtures/javascript/lib/core.js bench/poller/poller.mjs
+    fixtures/javascript/index.{js,d.ts} fixtures/javascript/lib/{core,npx}.js bench/poller/poller.mjs

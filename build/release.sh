@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes the files of a release in artifacts/release: the self-contained files with the third-party notices, the wheels, the packages,
-# the archive of the npm package, and their checksums. It publishes nothing.
+# the npm archives, and their checksums. It publishes nothing.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
@@ -8,15 +8,15 @@ out=artifacts/release
 rm -rf "$out"
 
 build/single-files.sh "$out"
-build/wheels.py "$out" "$out"/nomadnodes-*
+programs=("$out"/nomadnodes-*)
+build/wheels.py "$out" "${programs[@]}"
+build/npm-archives.sh "$out" "${programs[@]}"
 
 # The command is compiled ahead for the same systems. A variable, because -p would split the list at its semicolons.
-systems=$(printf '%s\n' "$out"/nomadnodes-* | sed 's/.*nomadnodes-//; s/\.exe$//' | paste -sd ';' -)
+systems=$(printf '%s\n' "${programs[@]}" | sed 's/.*nomadnodes-//; s/\.exe$//' | paste -sd ';' -)
 ToolSystems=$systems dotnet pack NomadNodes.sln -o "$out" -v quiet
 dotnet pack src/NomadNodes.Aspire.Hosting -o "$out" -v quiet
 
 cd "$out"
-# This is the last file, because the commands above take each nomadnodes-* for a program.
-npm pack --loglevel=error ../../fixtures/javascript
 sums=$(sha256sum -- *)
 echo "$sums" | tee SHA256SUMS

@@ -12,6 +12,8 @@ jobs:
     env:
       DOTNET_CLI_TELEMETRY_OPTOUT: 1
       NOMAD_ADDR: http://127.0.0.1:4646
+      # The fixtures for Python, Go and JavaScript create their clusters on this server.
+      NOMAD_EMULATOR_ADDR: http://127.0.0.1:4646
     steps:
       - name: Get NomadNodes
         id: nomadnodes
