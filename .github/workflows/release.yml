@@ -29,11 +29,10 @@ jobs:
         run: |
           version=$(dotnet msbuild src/NomadNodes.Agent -getProperty:Version)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "The tag must be v$version, as in Directory.Build.props."; exit 1; }
-      - name: Take the notes from the changelog
+      - name: Take the notes from the changelog and the upgrade steps
         run: |
           mkdir -p artifacts
-          awk -v version="${GITHUB_REF_NAME#v}" '/^## / { inside = $2 == version; next } inside' CHANGELOG.md >artifacts/notes.md
-          [ -s artifacts/notes.md ] || { echo "CHANGELOG.md needs the heading: ## ${GITHUB_REF_NAME#v}"; exit 1; }
+          build/release-notes.sh "${GITHUB_REF_NAME#v}" >artifacts/notes.md
       - name: Make the files
         run: build/release.sh
       - uses: actions/upload-artifact@v6
