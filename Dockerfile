@@ -4,6 +4,8 @@ ARG TARGETARCH
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1
 # The compilers end before profiling can make them faster.
 ENV DOTNET_TieredPGO=0
+# They keep reaching new code, which would postpone the optimization of their hot methods.
+ENV DOTNET_TC_CallCountingDelayMs=0
 WORKDIR /source
 
 # The packages have a separate layer, which is built again only when one of these files changes.

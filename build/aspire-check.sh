@@ -2,6 +2,7 @@
 # Builds and tests what uses Aspire. It is not in NomadNodes.sln, because it downloads some 100 MB.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+source build/common.sh
 export ASPIRE_VERSION_CHECK_DISABLED=true
 scratch=$(mktemp -d)
 
@@ -13,7 +14,7 @@ remove_scratch() {
 }
 trap remove_scratch EXIT
 
-dotnet build samples/Aspire.slnx -c Release -warnaserror -v quiet
+compile build samples/Aspire.slnx -c Release -warnaserror -v quiet
 dotnet pack src/NomadNodes.Aspire.Hosting --no-build -c Release -o "$scratch/packages" -v quiet
 python3 -m zipfile -l "$scratch"/packages/*.nupkg | grep THIRD-PARTY-NOTICES.txt >/dev/null ||
     { echo "The package has no third-party notices."; exit 1; }

@@ -10,6 +10,13 @@ fail() {
     exit 1
 }
 
+# compile ARGUMENT...: runs dotnet with settings that halve the time of a clean build. Use it only for build, pack and publish,
+# so that they reach no program under test. The compilers end before profiling pays off, and keep reaching new code, which would postpone
+# the optimization of their hot methods.
+compile() {
+    DOTNET_TieredPGO=0 DOTNET_TC_CallCountingDelayMs=0 dotnet "$@"
+}
+
 # wait_for_server PROCESS SECONDS COMMAND...: repeats the command until it succeeds. Fails if the server ends, or the time is over.
 wait_for_server() {
     local deadline=$((SECONDS + $2))

@@ -60,6 +60,7 @@ for instruction in "${instructions[@]}"; do
 done
 [ "$stage" = image ] || fail "the default target is not the server's image"
 [ "${#environment[@]}" -ge 4 ] || fail "the Dockerfile sets no environment"
+[[ ${environment[*]} != *DOTNET_@(Tiered|TC_)* ]] || fail "the image has the settings of the compilers"
 
 [ "$(ls -A "$scratch/file")" = nomadnodes ] || fail "the target file does not have exactly the program"
 # A file that needs .NET would find it in its default folder, so the command looks at what the server has loaded.

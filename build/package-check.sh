@@ -27,7 +27,7 @@ answers() {
 }
 
 rm -rf "$packages"
-dotnet pack NomadNodes.sln --no-restore -c Release -o "$packages" -v quiet
+compile pack NomadNodes.sln --no-restore -c Release -o "$packages" -v quiet
 version=$(ls "$packages"/nomadnodes.[0-9]*.nupkg | sed 's/.*nomadnodes.\(.*\).nupkg/\1/')
 
 cp -r build/package-check/* "$scratch"
@@ -60,12 +60,12 @@ python3 build/save-examples.py "$scratch/DrainTests" docs/{testing,time,inject-f
 
 # The packages go to a cache of their own: the next build has the same version and other contents.
 cache=${NUGET_PACKAGES:-$HOME/.nuget/packages}
-dotnet build "$scratch/All.proj" -v quiet -nologo -p:RunAnalyzers=false \
+compile build "$scratch/All.proj" -v quiet -nologo -p:RunAnalyzers=false \
     -p:RestoreAdditionalProjectSources="$packages" -p:RestorePackagesPath="$scratch/packages" -p:RestoreFallbackFolders="$cache"
 # A program of one file, which the SDK builds as for native compilation: without the default reflection of System.Text.Json. It would be built in the user's data folder.
 sed -e "s|VERSION|$version|" -e "s|PACKAGES|$packages|" -e "s|CACHE|$scratch/packages|" build/package-check/single-file.txt > "$scratch/app.cs"
 mkdir "$scratch/data"
-XDG_DATA_HOME=$scratch/data dotnet build "$scratch/app.cs" -v quiet -nologo
+XDG_DATA_HOME=$scratch/data compile build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
 dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" --nologo

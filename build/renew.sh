@@ -2,12 +2,13 @@
 # Renews the generated files: the copies of the fixtures, the schema of seeds, the API document and the list of stored members.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+source build/common.sh
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 
 build/renew-fixtures.sh
 
 # The tests reference the program and the schema's tool, so this builds all three.
-dotnet build tests/NomadNodes.Tests -c Release -v quiet "$@"
+compile build tests/NomadNodes.Tests -c Release -v quiet "$@"
 
 dotnet run --no-build -c Release --project tools/NomadNodes.SeedSchema -- src/NomadNodes/Seeds/seed.schema.json
 

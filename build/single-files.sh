@@ -8,6 +8,7 @@ mkdir -p "$1"
 out=$(cd "$1" && pwd)
 shift
 cd "$(dirname "$0")/.."
+source build/common.sh
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
@@ -23,7 +24,7 @@ for system in "${systems[@]}"; do
     [[ $system != win-* ]] || extension=.exe
     file=$out/nomadnodes-$system$extension
     rm -f "$file"
-    if dotnet publish src/NomadNodes.Agent -c Release -r "$system" --self-contained -p:PublishSingleFile=true \
+    if compile publish src/NomadNodes.Agent -c Release -r "$system" --self-contained -p:PublishSingleFile=true \
         -o "$scratch/$system" -v quiet >"$scratch/log" 2>&1; then
         published=$(ls "$scratch/$system")
         [ "$published" = "nomadnodes$extension" ] || { echo "$system: expected one file, but got:" "$published" >&2; exit 1; }
