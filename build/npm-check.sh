@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Packs the npm package, installs the archive outside the checkout, and runs its tests with the oldest and the newest Node.js.
+# Packs the npm package, installs the archive outside the checkout, and runs its tests with three versions of Node.js.
 # It gets these with micromamba or conda. Usage: build/npm-check.sh PROGRAM [TEST FILE]...
 set -euo pipefail
 [ -x "${1:-}" ] || { echo "Usage: build/npm-check.sh PROGRAM [TEST FILE]..." >&2; exit 2; }
@@ -18,15 +18,19 @@ cd "$scratch"
 archive=$(npm pack --loglevel=error "$repository/fixtures/javascript")
 npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "./$archive" >/dev/null
 [ $# -gt 0 ] || set -- *.test.mjs
+# These files take most of the time, and depend least on the version of Node.js.
+mapfile -t quick < <(printf '%s\n' "$@" | grep -vE '^(guide|sweep|limits|methods|runners|server)\.')
 
 # check_node VERSION FILE...
 check_node() (
-    [[ $(node --version) == "v$1."* ]] || install_tools "node-$1" "nodejs=$1"
+    [[ $(node --version). == "v$1."* ]] || install_tools "node-$1" "nodejs=$1"
     # Many tests wait, so more of them run than the machine has cores.
     nomadnodes exec --Seed empty --Log:Level off -- node --test --test-concurrency=3 --test-reporter=spec "${@:2}" >"$server_log" 2>&1 ||
         fail "the tests fail with Node.js $1"
     echo "npm: $(grep -Po 'ℹ pass \K\d+' "$server_log") tests pass with Node.js $(node --version)"
 )
 
-check_node 20 "$@"
-check_node 24 "$@"
+# The manual names the first version as the oldest one. Keep the last one at the newest major version.
+check_node 20.18.1 "$@"
+[ ${#quick[@]} -eq 0 ] || check_node 24 "${quick[@]}"
+check_node 26 "$@"
