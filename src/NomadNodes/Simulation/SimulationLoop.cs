@@ -152,7 +152,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
 
     private async Task RunAsync()
     {
-        _store.MarkWritesAsSimulated();
+        _store.WriteContext.IsSimulated = true;
         while (await _signals.Reader.WaitToReadAsync())
         {
             _signals.Reader.TryRead(out _);

@@ -18,11 +18,8 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
     private readonly TimeProvider _clock;
     private readonly CurrentMode _mode;
     private readonly WriteQueue _queue;
-    private readonly AsyncLocal<int?> _resetsAtArrival = new();
-    private readonly AsyncLocal<bool> _isSimulation = new();
     private volatile Snapshot _current;
     private StateObservers? _observers;
-    private volatile int _resets;
     private volatile bool _lastSaveFailed;
     private ulong _highestReplaced;
     private long _outsideWrites;
@@ -52,8 +49,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
 
     public EventLog Events { get; }
 
-    /// <summary>Gets the request to which the writes of the current asynchronous flow belong.</summary>
-    public AsyncLocal<WriteCause?> Cause { get; } = new();
+    public WriteContext WriteContext { get; } = new();
 
     /// <summary>Gets the number of saved batches.</summary>
     public long Commits { get; private set; }
@@ -106,28 +102,17 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         _observers = observers;
     }
 
-    /// <summary>
-    /// Lets the writes of the current asynchronous flow fail after the next reset, because they belong to the previous test. A request can
-    /// wait for a long time before it writes: for its body, a fault rule or a leader.
-    /// </summary>
-    public void RejectWritesAfterReset() => _resetsAtArrival.Value = _resets;
-
-    /// <summary>Leaves the writes of the current asynchronous flow out of <see cref="OutsideWrites"/>.</summary>
-    public void MarkWritesAsSimulated() => _isSimulation.Value = true;
-
     /// <summary>Queues a write. The task completes when its batch is saved and visible to all readers.</summary>
     /// <exception cref="StorageException">The batch could not be saved, and nothing has changed.</exception>
-    /// <exception cref="WaitFailedException">The write has come too late (<see cref="RejectWritesAfterReset"/>).</exception>
+    /// <exception cref="WaitFailedException">The write has come too late (<see cref="WriteContext.RejectAfterReset"/>).</exception>
     public Task<TResult> WriteAsync<TResult>(Func<WriteTransaction, TResult> write)
     {
-        if (!_isSimulation.Value)
+        if (!WriteContext.IsSimulated)
         {
             Interlocked.Increment(ref _outsideWrites);
         }
 
-        return Queue(_resetsAtArrival.Value is { } resets
-            ? transaction => resets == _resets ? write(transaction) : throw new WaitFailedException(RequestErrors.NoLeader)
-            : write);
+        return Queue(WriteContext.Guard(write));
     }
 
     /// <summary>Waits for all queued writes. A request, such as one for a garbage collection, can end before its write.</summary>
@@ -193,7 +178,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
 
     private Task<TResult> Queue<TResult>(Func<WriteTransaction, TResult> write)
     {
-        var pending = new PendingWrite<TResult>(write, Cause.Value);
+        var pending = new PendingWrite<TResult>(write, WriteContext.Cause);
         _queue.Add(pending);
         return pending.Completion;
     }
@@ -303,7 +288,12 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
                 Save(WholeState.ToBatch(_current, next));
             }
 
-            (_highestReplaced, _resets) = replacement.Kind is ReplacementKind.Reset ? (0, _resets + 1) : (HighestIndex, _resets);
+            _highestReplaced = replacement.Kind is ReplacementKind.Reset ? 0 : HighestIndex;
+            if (replacement.Kind is ReplacementKind.Reset)
+            {
+                WriteContext.NoteReset();
+            }
+
             _current = next;
             Commits++;
         }

@@ -28,7 +28,7 @@ internal sealed class Watches(Cluster? cluster)
             return;
         }
 
-        await cluster.Get<BlockingQuery>().WaitForWokenReadersAsync(stop);
+        await cluster.Get<BlockedReaders>().WaitForWokenReadersAsync(stop);
         while (!AreAllAmong(cluster.Get<WaitDetector>().CountWaiting()))
         {
             await Task.Delay(Poll, stop);

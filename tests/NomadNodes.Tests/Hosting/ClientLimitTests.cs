@@ -48,8 +48,8 @@ public sealed class ClientLimitTests : IAsyncLifetime
     {
         (await _server.WatchRawAsync()).Dispose();
         (await _server.WatchRawAsync()).Dispose();
-        var blocking = _server.Control.App.Cluster.Get<BlockingQuery>();
-        await Timeouts.WaitUntilAsync(() => blocking.WaitForReadersAsync(_ => true, 0, default).Result.Count == 0);
+        var readers = _server.Control.App.Cluster.Get<BlockedReaders>();
+        await Timeouts.WaitUntilAsync(() => readers.WaitForReadersAsync(_ => true, 0, default).Result.Count == 0);
 
         Assert.Equal(429, RawHttp.Exchange(_server.Port, "GET /v1/nodes").Status);
         await _server.AdvanceAsync(400);

@@ -107,15 +107,15 @@ public sealed class TlsTests : IDisposable
     private async Task LeaveBlockingQueryAsync(SslProtocols protocol)
     {
         await using var app = await StartAsync(Tls);
-        var blocking = app.Cluster.Get<BlockingQuery>();
+        var readers = app.Cluster.Get<BlockedReaders>();
         await using (var connection = await ConnectAsync(app, protocol))
         {
             await connection.WriteAsync("GET /v1/nodes?index=999999 HTTP/1.1\r\nHost: localhost\r\n\r\n"u8.ToArray());
-            await Timeouts.WaitUntilAsync(() => blocking.Waiting == 1);
+            await Timeouts.WaitUntilAsync(() => readers.Count == 1);
             await connection.ShutdownAsync();
         }
 
-        await Timeouts.WaitUntilAsync(() => blocking.Waiting == 0);
+        await Timeouts.WaitUntilAsync(() => readers.Count == 0);
     }
 
     private async Task WriteAndCloseAsync(SslProtocols protocol)

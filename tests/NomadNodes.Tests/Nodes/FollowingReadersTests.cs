@@ -20,7 +20,7 @@ public sealed class FollowingReadersTests : IDisposable
 
     private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
-    private readonly BlockingQuery _blocking;
+    private readonly BlockedReaders _readers;
     private readonly NodeRegistrar _registrar;
     private readonly NodeAgents _agents;
     private readonly NodeReadService _reads;
@@ -28,8 +28,9 @@ public sealed class FollowingReadersTests : IDisposable
     public FollowingReadersTests()
     {
         (_registrar, _agents) = AgentServices.Of(_store, _mode);
-        _blocking = new BlockingQuery(_store.Watches, TimeProvider.System, new Random(1));
-        _reads = new NodeReadService(_store, _blocking, new CurrentMode(new()));
+        _readers = new BlockedReaders(_store.Watches);
+        var blocking = new BlockingQuery(_store.Watches, _readers, TimeProvider.System, new Random(1));
+        _reads = new NodeReadService(_store, blocking, new CurrentMode(new()));
     }
 
     [Theory]
@@ -49,7 +50,7 @@ public sealed class FollowingReadersTests : IDisposable
         all.AddRange(plans.Select(plan => Task.Run(() => WriteAsync(plan.Node, new Random(plan.Seed), writes))));
 
         await Task.WhenAll(all).WaitAsync(Timeouts.Long);
-        Assert.Equal(0, _blocking.Waiting);
+        Assert.Equal(0, _readers.Count);
     }
 
     public void Dispose() => _store.Dispose();

@@ -25,9 +25,9 @@ public sealed class ProgramHostTests(ProgramHostTests.Factory factory) : IClassF
     public async Task BlockingQuery_ReturnsAfterAWrite()
     {
         using var first = await _client.GetAsync("/v1/node/pools");
-        var blocking = factory.Services.GetRequiredService<DefaultCluster>().Value.Get<BlockingQuery>();
+        var readers = factory.Services.GetRequiredService<DefaultCluster>().Value.Get<BlockedReaders>();
         var blocked = _client.GetStringAsync($"/v1/node/pools?index={first.Headers.GetValues("X-Nomad-Index").Single()}");
-        await Timeouts.WaitUntilAsync(() => blocking.Waiting > 0);
+        await Timeouts.WaitUntilAsync(() => readers.Count > 0);
 
         (await _client.PutAsJsonAsync("/v1/node/pools", new { Name = "later" })).EnsureSuccessStatusCode();
 

@@ -16,7 +16,7 @@ internal sealed class BlockingServer(TestServer server, ManualTimeProvider clock
 
     public long Runs => server.Cluster.Get<BlockingQuery>().Runs;
 
-    public int Waiting => server.Cluster.Get<BlockingQuery>().Waiting;
+    public int Waiting => server.Cluster.Get<BlockedReaders>().Count;
 
     public static async Task<BlockingServer> StartAsync()
     {

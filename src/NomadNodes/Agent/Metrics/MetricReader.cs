@@ -8,7 +8,12 @@ namespace NomadNodes.Agent;
 
 /// <summary>Reads the metrics of this process and its cluster. Each read looks at every node, evaluation and job once.</summary>
 internal sealed class MetricReader(
-    StateStore store, BlockingQuery blocking, [ClusterTime] TimeProvider clock, NodeLoad load, ServerSettings settings)
+    StateStore store,
+    BlockingQuery blocking,
+    BlockedReaders readers,
+    [ClusterTime] TimeProvider clock,
+    NodeLoad load,
+    ServerSettings settings)
 {
     private readonly long _start = Stopwatch.GetTimestamp();
 
@@ -44,7 +49,7 @@ internal sealed class MetricReader(
     private IEnumerable<Metric> Gauges(Snapshot state) =>
     [
         .. ProcessMetrics.Gauges(),
-        .. ServerMetrics.Of(state, blocking.Waiting),
+        .. ServerMetrics.Of(state, readers.Count),
         .. BlockedResourceMetrics.Of(state),
         .. JobMetrics.Of(state),
         .. settings.Telemetry.PublishNodeMetrics ? NodeMetrics.Of(state, load) : [],

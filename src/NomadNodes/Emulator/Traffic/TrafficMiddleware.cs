@@ -39,7 +39,7 @@ internal sealed class TrafficMiddleware(
 
         if (request is { IsToNomad: true, IsWrite: true })
         {
-            store.RejectWritesAfterReset();
+            store.WriteContext.RejectAfterReset();
         }
 
         request.Machine = request.IsToNomad ? machines.MachineAt(context.Connection.LocalIpAddress) : null;

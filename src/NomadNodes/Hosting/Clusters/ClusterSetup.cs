@@ -91,8 +91,12 @@ internal static class ClusterSetup
         .AddScoped<FailedParts>()
         .AddScoped<StateOpener>()
         .AddScoped(static cluster => cluster.Get<StateOpener>().Open())
-        .AddScoped(static cluster =>
-            new BlockingQuery(cluster.Get<StateStore>().Watches, cluster.Get<WaitTime>(), cluster.Get<SeededRandom>().NewRandom()));
+        .AddScoped(static cluster => new BlockedReaders(cluster.Get<StateStore>().Watches))
+        .AddScoped(static cluster => new BlockingQuery(
+            cluster.Get<StateStore>().Watches,
+            cluster.Get<BlockedReaders>(),
+            cluster.Get<WaitTime>(),
+            cluster.Get<SeededRandom>().NewRandom()));
 
     private static IServiceCollection AddTraffic(this IServiceCollection services, ServerOptions server) => services
         .AddSingleton(static root =>

@@ -5,7 +5,7 @@ using NomadNodes.State;
 namespace NomadNodes.Simulation;
 
 /// <summary>Changes the cluster's clock for the control API. Only one change runs at a time.</summary>
-internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, ReleasedRequests released, BlockingQuery blocking)
+internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, ReleasedRequests released, BlockedReaders readers)
     : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1, 1);
@@ -149,6 +149,6 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, Rel
         }
 
         await loop.SettleAsync(cancellation);
-        await blocking.WaitForWokenReadersAsync(cancellation);
+        await readers.WaitForWokenReadersAsync(cancellation);
     }
 }

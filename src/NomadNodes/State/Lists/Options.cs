@@ -9,7 +9,7 @@ internal readonly record struct ReadOptions(ulong Index, TimeSpan Wait)
 {
     /// <summary>
     /// Gets the request target, which identifies a reader that waits. Null hides the reader from
-    /// <see cref="BlockingQuery.WaitForReadersAsync"/>.
+    /// <see cref="BlockedReaders.WaitForReadersAsync"/>.
     /// </summary>
     public string? Target { get; init; }
 

@@ -28,7 +28,7 @@ public sealed class StatefulServiceTests
         // They are in folders before State, or only hold a value. ModeKeeper, IdSequence and ConditionChanges speak for them.
         typeof(CurrentMode), typeof(SeededRandom), typeof(CurrentCondition), typeof(HeldRequests),
         // Requests in progress, which remove themselves.
-        typeof(OpenWatches), typeof(DelayedRequests), typeof(ReleasedRequests), typeof(SimulationMiddleware),
+        typeof(OpenWatches), typeof(DelayedRequests), typeof(ReleasedRequests), typeof(SimulationMiddleware), typeof(BlockedReaders),
         // It only counts, and only differences of the count matter.
         typeof(HeartbeatClock),
         // Locks.

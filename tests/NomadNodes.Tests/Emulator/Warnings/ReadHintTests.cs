@@ -194,7 +194,7 @@ public sealed class ReadHintTests : WarningTest
             await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"GET {Watch} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
         }
 
-        await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<BlockingQuery>().CountResting() == count);
+        await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<BlockedReaders>().CountResting() == count);
         await meanwhile();
         clients.ForEach(client => client.Dispose());
         var open = Server.Cluster.Get<OpenRequests>();

@@ -9,7 +9,8 @@ public sealed class BlockingDeadlineTests
     public async Task Wait_CountsFromTheArrival_IfTheClockAdvancesBeforeItsTimerExists()
     {
         var clock = new ManualTimeProvider();
-        var blocking = new BlockingQuery(new WatchRegistry(), new LateTimers(clock, TimeSpan.FromMinutes(4)), new Random(1));
+        var watches = new WatchRegistry();
+        var blocking = new BlockingQuery(watches, new(watches), new LateTimers(clock, TimeSpan.FromMinutes(4)), new Random(1));
 
         var options = new ReadOptions(1, TimeSpan.FromMinutes(5)) { Arrival = 0 };
         var read = blocking.RunAsync(new UnwatchedIndexQuery(() => 1), options, default).AsTask();

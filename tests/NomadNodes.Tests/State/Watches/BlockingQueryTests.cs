@@ -8,12 +8,14 @@ public sealed class BlockingQueryTests
     private readonly ManualTimeProvider _clock = new();
     private readonly WatchRegistry _watches = new();
     private readonly TestStore _store;
+    private readonly BlockedReaders _readers;
     private readonly BlockingQuery _blocking;
 
     public BlockingQueryTests()
     {
         _store = new TestStore(_watches);
-        _blocking = new BlockingQuery(_watches, _clock, new Random(1));
+        _readers = new BlockedReaders(_watches);
+        _blocking = new BlockingQuery(_watches, _readers, _clock, new Random(1));
         _store.Write("a", "b");
     }
 
@@ -34,7 +36,7 @@ public sealed class BlockingQueryTests
 
         Assert.True(response.IsCompletedSuccessfully);
         Assert.Equal(2UL, await response);
-        Assert.Equal(0, _blocking.Waiting);
+        Assert.Equal(0, _readers.Count);
     }
 
     [Theory]
@@ -51,7 +53,7 @@ public sealed class BlockingQueryTests
         Assert.False(response.IsCompleted);
         _store.Write("a");
         Assert.Equal(index + 1, await response.WaitAsync(Timeouts.Long));
-        Assert.Equal((0, 0), (_blocking.Waiting, _clock.ArmedTimers));
+        Assert.Equal((0, 0), (_readers.Count, _clock.ArmedTimers));
     }
 
     [Fact]
@@ -65,7 +67,7 @@ public sealed class BlockingQueryTests
         Assert.Equal(2UL, await responses[7].WaitAsync(Timeouts.Long));
         Assert.Equal(1_001, _blocking.Runs);
         Assert.Equal(2, queries[7].Runs);
-        Assert.Equal(999, _blocking.Waiting);
+        Assert.Equal(999, _readers.Count);
         _watches.Stop();
         await Task.WhenAll(responses).WaitAsync(Timeouts.Long);
     }
@@ -83,7 +85,7 @@ public sealed class BlockingQueryTests
         var query = _store.Read("a");
         var response = Start(query, 1, TimeSpan.FromSeconds(wait));
         _clock.Advance(TimeSpan.FromSeconds(waited) - TimeSpan.FromTicks(1));
-        Assert.Equal(1, _blocking.Waiting);
+        Assert.Equal(1, _readers.Count);
 
         _clock.Advance(TimeSpan.FromSeconds(waited / 16.0) + TimeSpan.FromMilliseconds(20));
         Assert.Equal(1UL, await response.WaitAsync(Timeouts.Long));
@@ -142,7 +144,7 @@ public sealed class BlockingQueryTests
         await client.CancelAsync();
 
         Assert.Equal(1UL, await response.WaitAsync(Timeouts.Long));
-        Assert.Equal(0, _blocking.Waiting);
+        Assert.Equal(0, _readers.Count);
     }
 
     [Fact]
@@ -227,7 +229,7 @@ public sealed class BlockingQueryTests
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => response.WaitAsync(Timeouts.Long));
         await Assert.ThrowsAsync<InvalidOperationException>(() => Start(query, 1));
-        Assert.Equal(0, _blocking.Waiting);
+        Assert.Equal(0, _readers.Count);
     }
 
     private static ulong Released(SemaphoreSlim semaphore)

@@ -14,7 +14,8 @@ public sealed class BlockingRaceTests
     {
         var watches = new WatchRegistry();
         var store = new TestStore(watches);
-        var blocking = new BlockingQuery(watches, TimeProvider.System, new Random(seed));
+        var blocked = new BlockedReaders(watches);
+        var blocking = new BlockingQuery(watches, blocked, TimeProvider.System, new Random(seed));
         var random = new Random(seed);
         var plan = Enumerable.Range(0, writes).Select(_ => random.Next(keys)).ToList();
         store.Write([.. Enumerable.Range(0, keys).Select(TestStore.Key)]);
@@ -27,7 +28,7 @@ public sealed class BlockingRaceTests
         plan.ForEach(k => store.Write(TestStore.Key(k)));
 
         await Task.WhenAll(all).WaitAsync(Timeouts.Long);
-        Assert.Equal(0, blocking.Waiting);
+        Assert.Equal(0, blocked.Count);
     }
 
     [Fact]
@@ -35,7 +36,7 @@ public sealed class BlockingRaceTests
     {
         var watches = new WatchRegistry();
         var store = new TestStore(watches);
-        var blocking = new BlockingQuery(watches, TimeProvider.System, new Random(1));
+        var blocking = new BlockingQuery(watches, new BlockedReaders(watches), TimeProvider.System, new Random(1));
         store.Write("a");
         var all = Watch.OutOfContext(() =>
             Enumerable.Range(0, 10_000).Select(_ => blocking.RunAsync(store.ReadAll(), new(1, TimeSpan.Zero), default).AsTask()).ToList());

@@ -38,7 +38,7 @@ internal sealed class RequestRecorder(
         {
             var path = RawTarget.Path(request.Target);
             var shown = secrets.Hide(path[..Math.Min(path.Length, LongestCause)].ToString());
-            store.Cause.Value = new WriteCause(entry?.Sequence, context.Request.Method, shown) { IsOfClient = request.IsOfClient };
+            store.WriteContext.Cause = new WriteCause(entry?.Sequence, context.Request.Method, shown) { IsOfClient = request.IsOfClient };
         }
     }
 

@@ -14,7 +14,7 @@ internal static class WatcherControlEndpoints
 
     private static async Task<ControlResult<WatcherList>> WaitAsync(
         HttpRequest request,
-        BlockingQuery blocking,
+        BlockedReaders readers,
         RequestJournal journal,
         SelectorCheck selectors,
         RouteNames routes,
@@ -31,7 +31,7 @@ internal static class WatcherControlEndpoints
 
         using var end = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         end.CancelAfter(timeout);
-        var targets = await blocking.WaitForReadersAsync(
+        var targets = await readers.WaitForReadersAsync(
             target => path?.Matches(RawTarget.Path(target), routes.Of(target)) ?? true, count, end.Token);
         if (targets.Count >= count)
         {

@@ -21,7 +21,9 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
 
     public void OnBodyRead(HttpContext context, ReadOnlyMemory<byte> body)
     {
-        if (NodePaths.Of(ClassifiedRequest.Of(context).Target) is NodePath.Drain && store.Cause.Value is { } request && LacksMember(body))
+        if (NodePaths.Of(ClassifiedRequest.Of(context).Target) is NodePath.Drain
+            && store.WriteContext.Cause is { } request
+            && LacksMember(body))
         {
             _withoutMember.TryAdd(request, null);
         }

@@ -110,7 +110,8 @@ internal sealed class StaleReadHints(ClusterWarnings warnings, StateStore store,
 
     private void Remember(ClientExchange exchange, ulong index)
     {
-        List<WrittenObject> changed = store.Cause.Value is { } cause && _changes.TryGetValue(cause, out var saved) ? [.. saved] : [];
+        List<WrittenObject> changed =
+            store.WriteContext.Cause is { } cause && _changes.TryGetValue(cause, out var saved) ? [.. saved] : [];
         // A write to the path of a list has changed only the object in its body.
         if (exchange.Request.Route is not ("/v1/jobs" or "/v1/node/pools"))
         {

@@ -30,7 +30,7 @@ public sealed class OverlappingConditionsTests : IAsyncLifetime
         var (consistent, stale) = (await _server.WatchAsync(), await _server.WatchAsync("&stale"));
         await _server.SetAsync("""{"Lagging": true, "NoQuorum": true}""");
         await _server.SetStatusAsync("down");
-        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<BlockingQuery>().CountResting() == 2);
+        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<BlockedReaders>().CountResting() == 2);
 
         await _server.SetAsync("""{"Lagging": true}""");
 
@@ -49,7 +49,7 @@ public sealed class OverlappingConditionsTests : IAsyncLifetime
         await _server.Control.SendOkAsync("GET", "/_emulator/requests/watchers");
 
         await _server.SetStatusAsync("down");
-        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<BlockingQuery>().CountResting() == 1);
+        await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<BlockedReaders>().CountResting() == 1);
 
         Assert.Equal(408, (await _server.GetAsync("/_emulator/requests/watchers?timeout=1ms")).Status);
         await _server.SetAsync("{}");

@@ -80,20 +80,20 @@ internal sealed class TroubledServer(TestServer server) : IAsyncDisposable
     /// <summary>Begins a blocking query for the next change of the nodes, and returns the task of its response when it waits.</summary>
     public async Task<Task<Reply>> WatchAsync(string query = "", ulong? index = null)
     {
-        var blocking = server.App.Cluster.Get<BlockingQuery>();
-        var waiting = blocking.Waiting;
+        var readers = server.App.Cluster.Get<BlockedReaders>();
+        var waiting = readers.Count;
         var reply = GetAsync($"/v1/nodes?index={index ?? server.App.Cluster.Store.Current.Nodes.Index}{query}");
-        await Timeouts.WaitUntilAsync(() => blocking.Waiting > waiting);
+        await Timeouts.WaitUntilAsync(() => readers.Count > waiting);
         return reply;
     }
 
     /// <summary>Like <see cref="WatchAsync"/> on a plain connection. HttpClient repeats a request whose connection is closed.</summary>
     public async Task<RawHttp> WatchRawAsync(string path = "/v1/nodes")
     {
-        var blocking = server.App.Cluster.Get<BlockingQuery>();
-        var (waiting, connection) = (blocking.Waiting, new RawHttp(Port));
+        var readers = server.App.Cluster.Get<BlockedReaders>();
+        var (waiting, connection) = (readers.Count, new RawHttp(Port));
         connection.SendText($"GET {path}?index=1000 HTTP/1.1\r\nHost: localhost\r\n\r\n");
-        await Timeouts.WaitUntilAsync(() => blocking.Waiting > waiting);
+        await Timeouts.WaitUntilAsync(() => readers.Count > waiting);
         return connection;
     }
 

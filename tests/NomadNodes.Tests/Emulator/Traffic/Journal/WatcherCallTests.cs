@@ -40,7 +40,7 @@ public sealed class WatcherCallTests : ServerTest
         var seen = await Server.SendOkAsync("GET", Path);
 
         Assert.Equal(path, Assert.Single(seen.GetProperty("Watchers").EnumerateArray()).GetProperty("Path").GetString());
-        Assert.Equal(1, Server.Cluster.Get<BlockingQuery>().CountResting());
+        Assert.Equal(1, Server.Cluster.Get<BlockedReaders>().CountResting());
         await Server.SendOkAsync("POST", "/_emulator/reset");
         await watch;
     }
@@ -74,7 +74,7 @@ public sealed class WatcherCallTests : ServerTest
         var server = await TestServer.StartAsync();
         using var client = new HttpClient { BaseAddress = server.App.Address };
         var wait = client.GetAsync(new Uri($"{Path}?path=/v1/nodes&timeout=1h", UriKind.Relative));
-        await Timeouts.WaitUntilAsync(() => server.App.Cluster.Get<BlockingQuery>().IsWaitingForReaders);
+        await Timeouts.WaitUntilAsync(() => server.App.Cluster.Get<BlockedReaders>().IsWaitingForReaders);
 
         await server.DisposeAsync();
 

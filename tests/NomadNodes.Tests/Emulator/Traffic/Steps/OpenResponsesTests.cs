@@ -43,12 +43,12 @@ public sealed class OpenResponsesTests
     {
         await using var server = await TroubledServer.StartAsync(
             change: settings => settings with { Http = settings.Http with { MaxConnectionsPerClient = 100 } });
-        var blocking = server.Control.Cluster.Get<BlockingQuery>();
+        var readers = server.Control.Cluster.Get<BlockedReaders>();
 
         (await server.WatchRawAsync()).Dispose();
-        await Timeouts.WaitUntilAsync(() => blocking.CountAbandoned() == 1);
+        await Timeouts.WaitUntilAsync(() => readers.CountAbandoned() == 1);
 
-        Assert.Equal((1, 0), (blocking.Waiting, (await ReadOpenAsync(server)).GetProperty("Count").GetInt32()));
+        Assert.Equal((1, 0), (readers.Count, (await ReadOpenAsync(server)).GetProperty("Count").GetInt32()));
     }
 
     [Fact]

@@ -2,48 +2,6 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Nodes;
 
-/// <summary>
-/// The body of PUT /v1/node/:id/drain. The type of its NodeID is checked, but the value is ignored: the path names the node.
-/// </summary>
-internal sealed class DrainRequest
-{
-    public static readonly GoObject<DrainRequest> Form = new GoObject<DrainRequest>("api.NodeUpdateDrainRequest")
-        .Ignored("NodeID", GoKinds.String)
-        .Member("DrainSpec", GoKinds.Pointer(DrainSpecRequest.Form), r => r.DrainSpec, (r, v) => r.DrainSpec = v)
-        .Bool("MarkEligible", (r, v) => r.MarkEligible = v)
-        .Member("Meta", GoKinds.StringMap, r => r.Meta, (r, v) => r.Meta = v);
-
-    /// <summary>Null cancels the drain.</summary>
-    public DrainSpecRequest? DrainSpec { get; set; }
-
-    /// <summary>Nomad: this value has an effect only without a <see cref="DrainSpec"/>.</summary>
-    public bool MarkEligible { get; set; }
-
-    public Dictionary<string, string>? Meta { get; set; }
-}
-
-/// <summary>The settings of a drain.</summary>
-internal sealed class DrainSpecRequest
-{
-    public static readonly GoObject<DrainSpecRequest> Form = new GoObject<DrainSpecRequest>("api.DrainSpec")
-        .Int("Deadline", (r, v) => r.Deadline = v, "time.Duration")
-        .Bool("IgnoreSystemJobs", (r, v) => r.IgnoreSystemJobs = v);
-
-    /// <summary>
-    /// The nanoseconds from now until remaining allocations are stopped. 0 means no deadline, and a negative value stops them at once.
-    /// </summary>
-    public long Deadline { get; set; }
-
-    public bool IgnoreSystemJobs { get; set; }
-}
-
-/// <summary>A request to start, change or cancel a drain.</summary>
-/// <param name="Spec">The settings of the drain, or null to cancel it.</param>
-/// <param name="MarkEligible">Whether a node without a drain becomes eligible again.</param>
-/// <param name="Meta">The metadata for the node's LastDrain.</param>
-/// <param name="AccessorId">The caller for the node's LastDrain. If it is empty, a drain in progress keeps its caller.</param>
-internal sealed record DrainChange(DrainSpec? Spec, bool MarkEligible, IReadOnlyDictionary<string, string>? Meta, string AccessorId);
-
 /// <summary>The effects of starting, changing, cancelling and completing a drain on a node.</summary>
 internal static class NodeDrainRules
 {
