@@ -50,14 +50,15 @@ async function execute(sectionName, id, answer = "accept") {
   return { status, body, url, curl, text, question };
 }
 
-test("Swagger is short, begins with nodes and pools, and shows a write once", async () => {
+test("Swagger is short, begins with nodes and pools unfolded, and shows a write once", async () => {
   await openSwagger();
   const names = await page.locator(".opblock-tag").evaluateAll(tags => tags.map(tag => tag.dataset.tag));
   assert.deepEqual(names.slice(0, 3), ["Nodes", "Node pools", "Control"]);
   assert.ok(!names.includes("Empty"));
-  assert.ok(await page.locator("body").evaluate(body => body.scrollHeight) < 2500);
+  assert.ok(await page.locator("body").evaluate(body => body.scrollHeight) < 3300);
+  const unfolded = await page.locator('.opblock-tag[data-is-open="true"]').evaluateAll(tags => tags.map(tag => tag.dataset.tag));
+  assert.deepEqual([unfolded, new URL(page.url()).hash], [["Nodes", "Node pools"], ""]);
 
-  await section("Nodes").getByRole("button").click();
   const drain = page.locator('.opblock-summary:has([data-path="/v1/node/{id}/drain"]) .opblock-summary-method');
   await drain.first().waitFor();
   assert.deepEqual(await drain.allInnerTexts(), ["PUT"]);

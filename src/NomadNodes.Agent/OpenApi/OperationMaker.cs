@@ -29,7 +29,7 @@ internal sealed class OperationMaker
     {
         OperationId = source.Id,
         Summary = source.Doc.Summary,
-        Description = DescriptionLinks.Resolve($"{source.Doc.Description}\n\n{source.Doc.Details}".Trim()),
+        Description = DescriptionLinks.Resolve(source.Doc.Text.Trim()),
         Tags = new HashSet<OpenApiTagReference> { new(source.Tag, _document) },
         Parameters = [.. source.Doc.Parameters.Select(ParameterOrReference)],
         RequestBody = source.Doc.Body is { } body ? Body(body, source.Id) : null,

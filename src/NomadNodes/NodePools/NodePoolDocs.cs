@@ -13,12 +13,14 @@ internal static class NodePoolDocs
     {
         Description = "All node pools, ordered by name. The index is the index of the table, at least 1. "
             + "A pool that the registration of a node creates does not change it.",
+        Acl = $"No permission is needed, but the list has only the pools for which the token has {Rule("read")}.",
         Parameters = [ParameterDoc.Text("prefix", "The beginning of the pool name.", "prod"), .. CommonDocs.Page],
         Responses = [ResponseDoc.Read("The pools.", NodeExamples.PoolList, HeaderDoc.NextToken), .. CommonDocs.PageErrors],
     };
 
     public static readonly EndpointDoc Find = new("Read a node pool")
     {
+        Acl = $"{Rule("read")}.",
         Parameters = [Name],
         Responses =
         [
@@ -31,6 +33,7 @@ internal static class NodePoolDocs
     {
         Description = "The stubs of the pool's nodes, ordered by ID. The pool `all` contains every node. "
             + "For a pool that does not exist, the list is empty and the index is 0.",
+        Acl = $"{Rule("read")} and {NodeDocs.ReadRule}.",
         Parameters = [Name, .. NodeDocs.Fields, .. CommonDocs.Page],
         Responses =
         [
@@ -47,6 +50,7 @@ internal static class NodePoolDocs
     {
         Description = "The stubs of the jobs in the pool, ordered by namespace and ID. "
             + "For a pool that does not exist, the list is empty and the index is 0.",
+        Acl = $"{Rule("read")}. The list has only the jobs of namespaces in which the token has `list-jobs`.",
         Parameters = [Name, JobDocs.Meta, .. CommonDocs.Page, CommonDocs.Namespaces],
         Responses =
         [
@@ -60,6 +64,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc Upsert = new("Create or replace a node pool")
     {
         Description = "An existing pool is replaced completely. Every successful request is a write.",
+        Acl = $"{Rule("write")}.",
         Body = Body,
         Responses = UpsertResponses,
     };
@@ -67,6 +72,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc UpsertNamed = new("Create or replace a node pool by name")
     {
         Description = "Like PUT /v1/node/pools. The Name in the body must match the path.",
+        Acl = $"{Rule("write")}.",
         Parameters = [NewName],
         Body = Body,
         Responses = [.. UpsertResponses, CommonDocs.Error("The body contains another name", NodePoolErrors.PathMismatch)],
@@ -75,6 +81,7 @@ internal static class NodePoolDocs
     public static readonly EndpointDoc Delete = new("Delete a node pool")
     {
         Description = "A pool that has nodes, or jobs that are not dead, cannot be deleted.",
+        Acl = $"{Rule("delete")}. The policy `write` includes this capability.",
         Parameters = [NewName],
         Responses =
         [
@@ -107,4 +114,6 @@ internal static class NodePoolDocs
         CommonDocs.Error("The edition does not support SchedulerConfiguration", NodePoolErrors.Unlicensed),
         .. CommonDocs.BodyErrors,
     ];
+
+    private static string Rule(string capability) => $$"""`node_pool "NAME" { capabilities = ["{{capability}}"] }`""";
 }

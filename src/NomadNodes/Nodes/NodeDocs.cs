@@ -6,6 +6,10 @@ namespace NomadNodes.Nodes;
 /// <summary>The API document of the endpoints of nodes.</summary>
 internal static class NodeDocs
 {
+    public const string ReadRule = """`node { policy = "read" }`""";
+
+    private const string WriteRule = """`node { policy = "write" }`""";
+
     public static readonly IReadOnlyList<ParameterDoc> Fields =
     [
         ParameterDoc.Switch("resources", "Include NodeResources and ReservedResources.", "true"),
@@ -16,6 +20,7 @@ internal static class NodeDocs
     {
         Description = "The stubs of all nodes, ordered by ID. With index, the request waits for the next change of a node, "
             + "or of a node with the prefix.",
+        Acl = $"{ReadRule}, which covers the nodes of all pools.",
         Parameters =
         [
             ParameterDoc.Text(
@@ -38,6 +43,7 @@ internal static class NodeDocs
     public static readonly EndpointDoc Find = new("Read a node")
     {
         Description = "The whole node without its secret. With index, the request waits for a change of this node.",
+        Acl = $"{ReadRule}.",
         Parameters = [Id],
         Responses =
         [
@@ -51,6 +57,7 @@ internal static class NodeDocs
     {
         Description = "The allocations of all nodes whose ID begins with the string in the path, which is not validated. "
             + "They are ordered by node, then allocations that have not ended come first, then by ID. Empty fields are left out.",
+        Acl = $"{ReadRule}. The list has only the allocations of namespaces in which the token has `read-job`.",
         Parameters = [Id],
         Responses =
         [
@@ -70,6 +77,7 @@ internal static class NodeDocs
     public static readonly EndpointDoc Eligibility = new("Set a node's scheduling eligibility")
     {
         Description = "If the node already has the value, nothing is written, and the index is 0.",
+        Acl = $"{WriteRule}.",
         Parameters = [Id],
         Body = new BodyDoc(
             "`eligible` or `ineligible`. A NodeID that is not empty takes precedence over the path.",
@@ -89,6 +97,7 @@ internal static class NodeDocs
         Description = "With a DrainSpec, the drain starts or its settings change. Without one, the drain is cancelled. "
             + "Every request is a write. The drain of a node without allocations to move completes automatically (Simulation:DrainDelay), "
             + "and the node stays ineligible.",
+        Acl = $"{WriteRule}. Except in Nomad 1.7, a node can also drain itself, with its secret as the token.",
         Parameters = [Id],
         Body = new BodyDoc(
             "DrainSpec.Deadline is in nanoseconds: 0 means no deadline, and a negative value forces the drain. "
@@ -103,6 +112,7 @@ internal static class NodeDocs
     {
         Description = "Creates evaluations for the jobs that concern the node. Without such jobs, nothing is written, and the index is 0. "
             + "The body is not read.",
+        Acl = $"{WriteRule}.",
         Parameters = [Id],
         Responses = [ResponseDoc.Written("Done.", NodeExamples.EvaluateResponse), .. WriteErrors],
     };
@@ -111,6 +121,7 @@ internal static class NodeDocs
     {
         Description = "Removes the node. The body is not read.",
         // Another node of the demo cluster, so that the other examples still work afterwards.
+        Acl = $"{WriteRule}.",
         Parameters = [Id with { Example = "abaa34b7-d591-3d84-a515-1a06648a93d3" }],
         Responses = [ResponseDoc.Written("Done.", NodeExamples.PurgeResponse), .. WriteErrors],
     };

@@ -17,6 +17,9 @@ internal sealed record EndpointDoc(string Summary)
     /// <summary>Gets the fields, rules and limits that follow the description, in the same form.</summary>
     public string Details { get; init; } = "";
 
+    /// <summary>Gets the permissions that the endpoint needs, in the same form, or null if the document does not name them.</summary>
+    public string? Acl { get; init; }
+
     public IReadOnlyList<ParameterDoc> Parameters { get; init; } = [];
 
     /// <summary>Gets the description of the body, or null if the endpoint does not read a body.</summary>
@@ -32,6 +35,10 @@ internal sealed record EndpointDoc(string Summary)
 
     /// <summary>Gets whether a write calls <see cref="WriteRequest.ValidateReadParameters"/>.</summary>
     public bool HasReadParameters { get; init; }
+
+    /// <summary>Gets all paragraphs below the summary.</summary>
+    public string Text => string.Join(
+        "\n\n", new[] { Description, Acl is null ? "" : $"**ACL:** {Acl}", Details }.Where(paragraph => paragraph.Length > 0));
 }
 
 /// <summary>The metadata of an endpoint that creates its description in the API document.</summary>

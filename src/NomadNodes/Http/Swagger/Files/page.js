@@ -1,5 +1,5 @@
 // The request interceptor of the Swagger page.
-import { authorize, clusterHeader, credentials, restoreToken, tokenHeader } from "./session.js";
+import { authorize, clusterHeader, credentials, restoreToken, swagger, tokenHeader } from "./session.js";
 import { prepare } from "./steps.js";
 import { endlessPaths, fetchBeginning } from "./streams.js";
 
@@ -14,11 +14,24 @@ async function fetchAndAuthorize(url, options) {
   return response;
 }
 
+/** The option docExpansion can unfold only all sections or none. */
+function unfoldNodesAndPools() {
+  const configs = swagger().getConfigs();
+  // Otherwise, each section would replace the address, which can be a link to an operation.
+  configs.deepLinking = false;
+  for (const section of ["Nodes", "Node pools"]) swagger().layoutActions.show(["operations-tag", section], true);
+  configs.deepLinking = true;
+}
+
 /** @typedef {{headers: Record<string, string>, loadSpec?: boolean, userFetch?: typeof fetchBeginning}} Options */
 
 /** @param {import("./steps.js").SwaggerRequest & Options} request */
 export async function intercept(request) {
-  if (request.loadSpec) return request;
+  if (request.loadSpec) {
+    unfoldNodesAndPools();
+    return request;
+  }
+
   restoreToken();
   try {
     await prepare(request);
