@@ -195,4 +195,32 @@ public sealed class ExecScriptSweepTests : IDisposable
         Assert.Contains("left the nodes and pools as the clean run does", errors, StringComparison.Ordinal);
         await _scripts.RunAsync(1, Script, "--sweep", "--failures=error,lost", "--require-all");
     }
+
+    [ToolsTheory("sh", "curl", "jq")]
+    [InlineData("n=$(count); scale $((n + 1))", "GET /v1/job/:id#1:error", 1, "has the count 1 (the clean run left 5).")]
+    [InlineData("n=$(count) || exit 0; scale $((n + 1))", "GET /v1/job/:id#1:error", 0, "exited with 0 without a change.")]
+    [InlineData("n=$(count) && scale $((n + 1))", "WRITE /v1/job/:id/scale#1:lost", 1, "1 not tested")]
+    [InlineData("n=$(count) || { n=5; node=${node%1}2; }; scale $n; drain; await; open", "GET /v1/job/:id#1:error", 0, "other nodes")]
+    [InlineData("count || send v1/job/web -X DELETE", "GET /v1/job/:id#1:error", 1, "stopped all allocations")]
+    public async Task CountOfAGroup_IsComparedWithTheCleanRun(string script, string run, int code, string finding)
+    {
+        const string Functions = """
+            count() { job=$(send v1/job/web) && printf %s "$job" | jq '.TaskGroups[0].Count'; }
+            scale() { send v1/job/web/scale -o /dev/null -d '{"Count": '$1', "Target": {"Group": "g"}}'; }
+
+            """;
+
+        Assert.Contains(finding, await _scripts.RunAsync(code, Functions + script, "--sweep-only", run), StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl")]
+    public async Task PointThatOnlyTheSecondStartReaches_IsNotReached()
+    {
+        // The clean run starts once, and the run of the first point twice.
+        const string Script = "set -e; echo >>starts; send v1/nodes; [ $(wc -l <starts) -ne 4 ]; send v1/jobs";
+
+        var errors = await _scripts.RunAsync(1, Script, "--sweep", "--failures=error", "--require-all");
+
+        Assert.Contains("not reached:\n  GET /v1/jobs#1:error\nNo request reached the point.", errors, StringComparison.Ordinal);
+    }
 }

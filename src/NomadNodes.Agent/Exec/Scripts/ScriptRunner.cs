@@ -106,7 +106,8 @@ internal sealed class ScriptRunner(ChildCommand command, ClutterOption clutter, 
 
         await server.Output.WriteLineAsync("nomadnodes: The script starts a second time.");
         var second = await StartAsync(script, server, order.Limit);
-        return new ObservedRun(first, second, server.View(plan, rules), server.Output.ToString())
+        // The second start gets no failure, so the points that only it reaches were not tested.
+        return new ObservedRun(first, second, server.View(plan, rules) with { Points = seen.Points }, server.Output.ToString())
         {
             HasRestartedWithoutFailure = seen.Injections.Count == 0,
         };

@@ -53,6 +53,29 @@ internal sealed class ScriptBaseline(Snapshot start, NodeAgentStates agentsAtSta
         .Where(group => start.Jobs.Find(new JobKey(group.Namespace, group.JobID))?.Record.Type == JobType.Service)
         .ToDictionary(group => new GroupKey(group.Namespace, group.JobID, group.TaskGroup), group => group.Course.Lowest);
 
+    /// <inheritdoc cref="ScriptEnd.Counts"/>
+    public Dictionary<GroupKey, long> CountsIn(Snapshot state) => Tables.RecordsOf(start.Jobs)
+        .Where(job => job.Type == JobType.Service)
+        .SelectMany(job => job.TaskGroups ?? [], (job, group) => new GroupKey(job.Namespace, job.ID, group.Name))
+        .Distinct()
+        .ToDictionary(group => group, group => CountOf(group, state));
+
+    /// <inheritdoc cref="ScriptEnd.HasScaled"/>
+    public bool HasScaled(Snapshot state) => CountsIn(start).Any(group => group.Value != CountOf(group.Key, state));
+
+    /// <inheritdoc cref="ScriptEnd.NodesWorkedOn"/>
+    public List<string> NodesWorkedOn(Snapshot state, HistoryView history, NodeAgentStates agents)
+    {
+        var written = history.Changes.Where(change => IsOfScript(change.Request)).Select(change => change.ID).ToHashSet();
+        return
+        [
+            .. from node in Tables.RecordsOf(start.Nodes)
+               let id = UuidKey.Of(node.ID)
+               where written.Contains(node.ID) || MachineChange(id, agents.Of(id)) is not null || ShowsWork(node, state)
+               select node.ID,
+        ];
+    }
+
     /// <inheritdoc cref="ScriptEnd.HasChanged"/>
     public bool HasChanged(HistoryView history, NodeAgentStates agents) =>
         history.Dropped > 0
@@ -69,6 +92,17 @@ internal sealed class ScriptBaseline(Snapshot start, NodeAgentStates agentsAtSta
             : agent.Metadata != before.Metadata ? "metadata changed"
             : null;
     }
+
+    // A stopped job counts as a purged one does, because the garbage collection can remove it in only some runs.
+    private static long CountOf(GroupKey group, Snapshot state) =>
+        state.Jobs.Find(new JobKey(group.Namespace, group.JobID))?.Record is { Stop: false } job
+            ? job.FindGroup(group.TaskGroup)?.Count ?? 0
+            : 0;
+
+    // The history can have dropped the change.
+    private static bool ShowsWork(Node before, Snapshot state) =>
+        state.Nodes.Find(UuidKey.Of(before.ID))?.Record is { } after
+        && (after.SchedulingEligibility != before.SchedulingEligibility || after.LastDrain?.StartedAt != before.LastDrain?.StartedAt);
 
     // A hidden request to Nomad's API is setup.
     private static bool IsOfScript(WriteCause? request) =>

@@ -14,6 +14,15 @@ internal sealed record ScriptEnd(int Code, ClusterPicture Cluster)
     /// <summary>Gets the fewest allocations that have run in each group of the seed's services.</summary>
     public Dictionary<GroupKey, int> LowestRunning { get; init; } = [];
 
+    /// <summary>Gets the final Count of each group of the seed's services. It is 0 if the group is gone or its job is stopped.</summary>
+    public Dictionary<GroupKey, long> Counts { get; init; } = [];
+
+    /// <summary>Gets whether <see cref="Counts"/> differ from those of the seed.</summary>
+    public bool HasScaled { get; init; }
+
+    /// <summary>Gets the IDs of the seed's nodes that the script has changed, also through their machines or in an earlier start.</summary>
+    public IReadOnlyList<string> NodesWorkedOn { get; init; } = [];
+
     /// <summary>Gets the first sentence of the warning removed-while-running, or null if there is none or it is allowed.</summary>
     public string? LostWork { get; init; }
 

@@ -6,7 +6,6 @@ namespace NomadNodes.Emulator;
 internal static class ScriptJudge
 {
     private const int MaxShown = 3;
-    private const string NoChange = "exited with 0 without a change";
 
     private const string NotRepeatable = "A second start cannot show more, because it also changes the result of the clean run. "
         + "Check by hand what was left, or let the script skip the work that is done.";
@@ -16,6 +15,9 @@ internal static class ScriptJudge
 
     private const string CountsBothStarts = "That fails no run, because the check also sees the first start, and the script cannot "
         + "start twice in a clean run. Check by hand whether the second start has made a mistake.";
+
+    private const string OtherNodes = "The count fails no run, because the script has worked on other nodes than in the clean run. "
+        + "Check by hand whether it is right for those nodes.";
 
     // Whether a smaller group stops depends on which node the script chooses.
     private const int FewestThatCount = 2;
@@ -51,9 +53,7 @@ internal static class ScriptJudge
 
         if (first.Code != 0 || (clean.HasChanged && !first.HasChanged))
         {
-            var verdict = second is null ? new(ScriptResult.NeedsSecondStart) : JudgeSecondStart(first, clean, second, cleanSecond);
-            // A timer's script can rightly skip a turn, and a hook cannot. The server sees the same in both.
-            return verdict == Passed && first.Code == 0 ? new(ScriptResult.Passed, NoChange, NeedsAnotherStart) : verdict;
+            return JudgeUnfinished(first, clean, second, cleanSecond);
         }
 
         if (Difference(first, clean) is { } left)
@@ -61,9 +61,57 @@ internal static class ScriptJudge
             return Fail($"exited with 0, but {left}");
         }
 
-        return NodePicture.Surplus(first.OpenDrains, clean.OpenDrains) is [_, ..] drains
-            ? Fail($"exited with 0 during the drain of {List([.. drains.Select(node => node.Name)])}")
-            : PassUnlessStrict(first, first);
+        if (NodePicture.Surplus(first.OpenDrains, clean.OpenDrains) is [_, ..] drains)
+        {
+            return Fail($"exited with 0 during the drain of {List([.. drains.Select(node => node.Name)])}");
+        }
+
+        // Counts come last, so that they can fail a run, but never excuse one.
+        var verdict = PassUnlessStrict(first, first);
+        if (verdict != Passed || OtherCounts(first, clean) is not { } counts)
+        {
+            return verdict;
+        }
+
+        if (!first.HasChanged && !first.HasScaled)
+        {
+            return JudgeUnfinished(first, clean, second, cleanSecond);
+        }
+
+        var finding = $"exited with 0, but {counts}";
+        return HasWorkedOnOtherNodes(first, clean) ? new(ScriptResult.Passed, PrintableText.Escape(finding), OtherNodes) : Fail(finding);
+    }
+
+    /// <summary>Judges a run whose first start has given up, or has skipped its work.</summary>
+    private static ScriptVerdict JudgeUnfinished(ScriptEnd first, ScriptEnd clean, ScriptEnd? second, ScriptEnd? cleanSecond)
+    {
+        if (second is null)
+        {
+            return new(ScriptResult.NeedsSecondStart);
+        }
+
+        var verdict = JudgeSecondStart(first, clean, second, cleanSecond);
+        if (verdict == Passed && first.Code == 0)
+        {
+            // A timer's script can rightly skip a turn, and a hook cannot. The server sees the same in both.
+            verdict = new(ScriptResult.Passed, EarlyExit(first), NeedsAnotherStart);
+        }
+
+        if (verdict.Result is not ScriptResult.Passed || OtherCounts(second, clean) is not { } counts)
+        {
+            return verdict;
+        }
+
+        var earlier = verdict == Passed ? Exit(first) : verdict.Finding;
+        var finding = $"{earlier}, and after a second start, {PrintableText.Escape(counts)}";
+        if (HasWorkedOnOtherNodes(second, clean))
+        {
+            return new(ScriptResult.Passed, finding, $"{OtherNodes} {verdict.Advice}".TrimEnd());
+        }
+
+        return cleanSecond is null ? new(ScriptResult.NeedsCleanSecondStart)
+            : OtherCounts(cleanSecond, clean) is null ? new(ScriptResult.Failed, finding)
+            : new(ScriptResult.NotTested, finding, NotRepeatable);
     }
 
     private static ScriptVerdict JudgeSecondStart(ScriptEnd first, ScriptEnd clean, ScriptEnd second, ScriptEnd? cleanSecond)
@@ -81,7 +129,7 @@ internal static class ScriptJudge
             return new(ScriptResult.NeedsCleanSecondStart);
         }
 
-        var exit = first.Code == 0 ? NoChange : Exit(first);
+        var exit = EarlyExit(first);
         if (trouble is not null && TroubleOf(cleanSecond, clean) is null)
         {
             return Fail($"{exit}, and {trouble}");
@@ -131,11 +179,29 @@ internal static class ScriptJudge
         .. from stopped in end.LowestRunning
            let kept = clean.LowestRunning.GetValueOrDefault(stopped.Key)
            where stopped.Value == 0 && kept >= FewestThatCount
-           select $"the group {stopped.Key.TaskGroup} of the job {stopped.Key.JobID} (the clean run kept {kept})",
+           select $"{NameOf(stopped.Key)} (the clean run kept {kept})",
     ];
 
     private static string? Difference(ScriptEnd end, ScriptEnd clean) =>
         end.Cluster.DifferencesFrom(clean.Cluster) is [_, ..] differences ? List(differences) : null;
+
+    private static string? OtherCounts(ScriptEnd end, ScriptEnd clean)
+    {
+        List<string> differences =
+        [
+            .. from expected in clean.Counts
+               let count = end.Counts.GetValueOrDefault(expected.Key)
+               where count != expected.Value
+               select $"{NameOf(expected.Key)} has the count {count} (the clean run left {expected.Value})",
+        ];
+        return differences.Count > 0 ? List(differences) : null;
+    }
+
+    // A correct script can scale a job by what runs on the node that it has chosen.
+    private static bool HasWorkedOnOtherNodes(ScriptEnd end, ScriptEnd clean) => end.NodesWorkedOn.Except(clean.NodesWorkedOn).Any();
+
+    private static string NameOf(GroupKey key) =>
+        $"the group {key.TaskGroup} of the job {(key.Namespace == "default" ? "" : $"{key.Namespace}/")}{key.JobID}";
 
     private static ScriptVerdict PassUnlessStrict(ScriptEnd first, ScriptEnd last) =>
         last.Mistakes.Count == 0 ? Passed : Fail($"{Exit(first)}, and got {List(last.Mistakes)}");
@@ -143,6 +209,11 @@ internal static class ScriptJudge
     private static ScriptVerdict Fail(string finding) => new(ScriptResult.Failed, PrintableText.Escape(finding));
 
     private static string Exit(ScriptEnd end) => $"exited with {end.Code}";
+
+    private static string EarlyExit(ScriptEnd end) =>
+        end.Code != 0 ? Exit(end)
+        : end.HasScaled ? "exited with 0 without a change of a node or a pool"
+        : "exited with 0 without a change";
 
     private static string List(IReadOnlyList<string> items) =>
         string.Join(", ", items.Take(MaxShown)) + (items.Count > MaxShown ? $", and {items.Count - MaxShown} more" : "");

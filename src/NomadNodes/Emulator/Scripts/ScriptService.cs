@@ -41,6 +41,9 @@ internal sealed class ScriptService(
             HasChanged = baseline.HasChanged(past, agents),
             OpenDrains = baseline.OpenDrainsIn(atExit),
             LowestRunning = baseline.LowestRunningIn(past),
+            Counts = baseline.CountsIn(store.Current),
+            HasScaled = baseline.HasScaled(store.Current),
+            NodesWorkedOn = baseline.NodesWorkedOn(store.Current, past, agents),
             UnmetChecks = sweep.Checks?.Unmet ?? [],
         };
     }

@@ -1,3 +1,4 @@
+using NomadNodes.Deployments;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -6,24 +7,32 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Advances the clock of a new cluster until its jobs run, and its local client has joined.</summary>
+/// <summary>Advances the clock of a new cluster until its jobs are deployed, and its local client has joined.</summary>
 internal sealed class SeedStart(ClockDriver driver, StateStore store, ServerSettings settings)
 {
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(10);
+
+    // A deployment completes a second after its last allocation is healthy, unless something prevents that, as a paused broker does.
+    private static readonly TimeSpan LongestCompletion = TimeSpan.FromSeconds(5);
 
     public async Task CompleteAsync()
     {
         var (clock, mode) = (driver.Clock, driver.Clock.Mode);
         // A running clock could complete the start between a look and its step, which would then go too far.
         clock.Change(ClockMode.Manual, clock.Scale);
-        var end = clock.GetUtcNow() + Longest;
-        var step = await driver.AdvanceAsync(TimeSpan.Zero, CancellationToken.None);
-        while (step.Succeeded(out _, out _) && clock.NextDue <= end && (IsClientJoining(store.Current) || AreJobsStarting(store.Current)))
-        {
-            step = await driver.AdvanceAsync(Longest, CancellationToken.None, toNext: true);
-        }
-
+        await AdvanceWhileAsync(state => IsClientJoining(state) || AreJobsStarting(state), Longest);
+        await AdvanceWhileAsync(AreDeploymentsCompleting, LongestCompletion);
         clock.Change(mode, clock.Scale);
+    }
+
+    private async Task AdvanceWhileAsync(Func<Snapshot, bool> isWaiting, TimeSpan longest)
+    {
+        var end = driver.Clock.GetUtcNow() + longest;
+        var step = await driver.AdvanceAsync(TimeSpan.Zero, CancellationToken.None);
+        while (step.Succeeded(out _, out _) && driver.Clock.NextDue <= end && isWaiting(store.Current))
+        {
+            step = await driver.AdvanceAsync(longest, CancellationToken.None, toNext: true);
+        }
     }
 
     private bool IsClientJoining(Snapshot state) =>
@@ -38,8 +47,16 @@ internal sealed class SeedStart(ClockDriver driver, StateStore store, ServerSett
             return true;
         }
 
-        // Batch work could end during the wait for deployments.
-        return !allocs.Exists(alloc => alloc.Job?.Type == JobType.Batch)
-            && allocs.Exists(alloc => alloc.DeploymentID.Length > 0 && alloc.DeploymentStatus?.Healthy is null);
+        return !HasBatchWork(state) && allocs.Exists(alloc => alloc.DeploymentID.Length > 0 && alloc.DeploymentStatus?.Healthy is null);
     }
+
+    private static bool AreDeploymentsCompleting(Snapshot state) =>
+        !HasBatchWork(state)
+        && Tables.RecordsOf(state.Deployments).Any(deployment =>
+            deployment is { Status: DeploymentStatus.Running, TaskGroups: { } groups }
+            && groups.Values.All(group => group.HealthyAllocs >= group.DesiredTotal && !DeploymentRules.AwaitsPromotion(group)));
+
+    // Batch work could end during the wait for deployments.
+    private static bool HasBatchWork(Snapshot state) =>
+        Tables.RecordsOf(state.Allocs).Any(alloc => alloc is { IsTerminal: false, Job.Type: JobType.Batch });
 }

@@ -19,8 +19,9 @@ internal sealed record RunVerdict(RunResult Result, string Reason = "")
         + "waiting for events, or to reconnect, let it run for two more minutes before the test checks it.";
 
     private const string Remedy = "Let the service run for two more minutes before the test ends: with Clock.RunForAsync in .NET, "
-        + "or with the fixture's sleep inside its run in Python and Go. "
-        + "In Go's Bubble, call time.Sleep for longer than the service's longest pause, and for two minutes at least.";
+        + "or with the fixture's sleep inside its run in Python, Go and JavaScript. "
+        + "In Go's Bubble, call time.Sleep for longer than the service's longest pause, and for two minutes at least. "
+        + "In JavaScript's bubble, await nomad.sleep for as long.";
 
     /// <summary>Gets the time that a service gets after a failure. It covers a slow response or a restart, and a retry.</summary>
     public static TimeSpan TimeToReact { get; } = TimeSpan.FromMinutes(2);

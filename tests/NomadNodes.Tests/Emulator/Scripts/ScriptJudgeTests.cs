@@ -6,6 +6,7 @@ public sealed class ScriptJudgeTests
 {
     private const string Outage = "stopped all allocations of the group g of the job shop (the clean run kept 2)";
     private const string SecondError = "a second start exited with 3, although it exits with 0 after the clean run";
+    private const string Six = "the group g of the job prod/shop has the count 6 (the clean run left 5)";
 
     private static readonly NodePicture A = new("a", "web", "ready", "eligible");
     private static readonly NodePicture B = A with { Name = "b" };
@@ -41,6 +42,16 @@ public sealed class ScriptJudgeTests
         ["error, outage"] = Keeping(0) with { Code = 3 },
         ["keeps 1"] = Keeping(1),
         ["keeps 2"] = Keeping(2),
+        ["4"] = Counting(4),
+        ["5"] = Counting(5),
+        ["6"] = Counting(6),
+        ["4, hint"] = Counting(4) with { Mistakes = ["unread-page"] },
+        ["4, b down"] = Counting(4) with { Cluster = Leaving(A, B with { Status = "down" }).Cluster },
+        ["5 on a"] = Counting(5, "a"),
+        ["6 on a"] = Counting(6, "a"),
+        ["6 on b"] = Counting(6, "b"),
+        ["5 on both"] = Counting(5, "a", "b"),
+        ["6 on b, closed"] = Counting(6, "b") with { Cluster = Leaving(A, ClosedB).Cluster },
         ["pool"] = Done with { Cluster = new([A, B], new Dictionary<string, string> { ["gpu"] = "created" }) },
     };
 
@@ -121,6 +132,24 @@ public sealed class ScriptJudgeTests
     [InlineData("error, unmet x", "unmet x", "error, unmet x", "error, unmet x", "Passed")]
     [InlineData("error", "done", "error, unmet x", "error, unmet x", "Passed")]
     [InlineData("error", "done", "error, unmet x", "error", "Passed exited with 3, and a second start failed its check X")]
+    [InlineData("5", "5", null, null, "Passed")]
+    [InlineData("6", "5", null, null, $"Failed exited with 0, but {Six}")]
+    [InlineData("6 on a", "5 on a", null, null, $"Failed exited with 0, but {Six}")]
+    [InlineData("6 on a", "5 on both", null, null, $"Failed exited with 0, but {Six}")]
+    [InlineData("6 on b", "5 on a", null, null, $"Passed exited with 0, but {Six}")]
+    [InlineData("6 on b, closed", "5 on a", null, null, "Failed exited with 0, but b is still ineligible")]
+    [InlineData("4", "5", null, null, "NeedsSecondStart")]
+    [InlineData("4", "5", "5", null, "Passed exited with 0 without a change")]
+    [InlineData("6", "5 on a", "5 on a", null, "Passed exited with 0 without a change of a node or a pool")]
+    [InlineData("4, hint", "5", null, null, "Failed exited with 0, and got unread-page")]
+    [InlineData("4, b down", "5", null, null, "Failed exited with 0, but b is still down")]
+    [InlineData("error", "5", "5", null, "Passed")]
+    [InlineData("error", "5", "6", null, "NeedsCleanSecondStart")]
+    [InlineData("error", "5", "6", "5", $"Failed exited with 3, and after a second start, {Six}")]
+    [InlineData("error", "5", "6", "6", $"NotTested exited with 3, and after a second start, {Six}")]
+    [InlineData("error", "5 on a", "6 on b", null, $"Passed exited with 3, and after a second start, {Six}")]
+    [InlineData("error", "5", "6 on b, closed", "6", "Failed exited with 3, and after a second start, b is still ineligible")]
+    [InlineData("error", "5", "unmet x", "6", "Failed exited with 3, and a second start failed its check X")]
     public void Judge_FollowsTheTable(string first, string? clean, string? second, string? cleanSecond, string expected)
     {
         var verdict = ScriptJudge.Judge(Ends[first], Find(clean), Find(second), Find(cleanSecond));
@@ -144,6 +173,14 @@ public sealed class ScriptJudgeTests
         Done with { Cluster = Leaving(ClosedA, B).Cluster with { DrainedCount = drained, IneligibleWithWork = busy } };
 
     private static ScriptEnd Keeping(int lowest) => Done with { LowestRunning = new() { [new GroupKey("default", "shop", "g")] = lowest } };
+
+    private static ScriptEnd Counting(int count, params string[] nodes) => Done with
+    {
+        Counts = new() { [new GroupKey("prod", "shop", "g")] = count },
+        HasScaled = count != 4,
+        HasChanged = nodes.Length > 0,
+        NodesWorkedOn = nodes,
+    };
 
     private static ScriptEnd Leaving(params NodePicture[] nodes) =>
         new(0, new ClusterPicture(nodes, new Dictionary<string, string>())) { HasChanged = true };
