@@ -9,13 +9,16 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
 {
     public static IValidator<ClockRequest> Rules { get; } = new Validator();
 
+    [Choice<ClockMode>]
     public string? Mode { get; set; }
 
     public double? Scale { get; set; }
 
+    [Takes("a time in the form of RFC 3339, such as \"2026-01-31T12:00:00Z\"")]
     public string? Now { get; set; }
 
     /// <summary>The time that ends blocking queries: real, or virtual for the cluster's clock.</summary>
+    [Choice<ClockWaits>]
     public string? Waits { get; set; }
 
     /// <summary>With virtual Waits: the shortest real time after which a blocking query ends if the clock stands still.</summary>

@@ -62,7 +62,7 @@ internal sealed class Explainer(
             warnings.Warnings.Read(),
             warnings.Hints.Read(),
             warnings.NotImplemented.Read());
-        return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version, IsOfClutter) };
+        return explanation with { Text = ExplanationText.Of(explanation, mode.Value.Version, state.Index, IsOfClutter) };
 
         bool IsAsked(DrainView drain) => drain.ID.Equals(about, StringComparison.OrdinalIgnoreCase);
 

@@ -14,7 +14,7 @@ internal static class ExplanationDocs
         Responses =
         [
             ControlDocs.Response("The explanation.", new Example(
-                """{"Text": "The journal has no request of a service.\nThese jobs wait:\n  web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", "Now": "2026-01-01T00:10:00+00:00", "ClockMode": "manual", "Simulation": "auto", "Condition": {"Follower": false, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}, "Errors": [], "PlannedFailure": null, "Disturbances": [], "Requests": {"Last": null, "Failed": [], "Stale": [], "Open": [], "Ended": [], "OpenCount": 0, "GaveUpAfter": null, "Dropped": 0}, "Jobs": [{"Namespace": "default", "ID": "web", "Blocked": true, "WaitsFor": ["web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)"], "MissedBy": []}], "Drains": [], "Drained": [], "Warnings": [], "Hints": [], "NotImplemented": []}""",
+                """{"Text": "The journal has no request of a service.\nThese jobs wait:\n  web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)", "Now": "2026-01-01T00:10:00+00:00", "ClockMode": "manual", "Simulation": "auto", "Condition": {"Follower": false, "Lagging": false, "NoQuorum": false, "Gradual": false, "Election": false}, "Errors": [], "PlannedFailure": null, "Disturbances": [], "Requests": {"Last": null, "Failed": [], "Stale": [], "Open": [], "Ended": [], "OpenCount": 0, "GaveUpAfter": null, "Dropped": 0, "Writes": [], "TimedOut": []}, "Jobs": [{"Namespace": "default", "ID": "web", "Blocked": true, "WaitsFor": ["web: 0 of 3 placed; 1 node evaluated, exhausted: cpu (1)"], "MissedBy": []}], "Drains": [], "Drained": [], "Warnings": [], "Hints": [], "NotImplemented": []}""",
                 typeof(Explanation))),
             ControlDocs.Invalid("job: is not a known parameter. The parameters are about."),
             ControlDocs.Rejected,
@@ -32,6 +32,8 @@ internal static class ExplanationDocs
 
             `Requests` is null if the journal is off. It shows the repetitions of a request as one element with a `Count`.
 
+            * `Writes` lists the last five successful writes one by one, oldest first.
+            * `TimedOut` lists the blocking queries that your service keeps closing between 90% of `wait` and `wait` + `wait`/16.
             * `Stale` lists the stale reads that arrived while the server was lagging behind.
             * `GaveUpAfter` is the `Sequence` of a failed request after which your service has stopped sending requests.
             * `Ended` lists the streams that the server has closed and the blocking queries that have failed, if your service has not opened

@@ -9,9 +9,13 @@ internal static class ExplanationText
     private const int MaxListed = 5;
     private const int LongestPart = 300;
 
+    private const string TimedOut = "The service keeps closing these watches just before their response. Nomad extends each wait at "
+        + "random, so the timeout must be above wait + wait/16:";
+
     /// <summary>Begins with the possible causes. What a sweep or clutter has arranged comes last.</summary>
+    /// <param name="index">The cluster's index.</param>
     /// <param name="isOfClutter">Gets whether a drain is only a part of clutter.</param>
-    public static string Of(Explanation explanation, EmulatedVersion version, Func<DrainView, bool> isOfClutter)
+    public static string Of(Explanation explanation, EmulatedVersion version, ulong index, Func<DrainView, bool> isOfClutter)
     {
         var drains = explanation.Drains.ToLookup(isOfClutter);
         string[] lines =
@@ -21,7 +25,7 @@ internal static class ExplanationText
             .. NotImplementedText.LinesOf(explanation.NotImplemented),
             .. OfDisturbances(explanation.Disturbances, isOfSweep: false),
             .. explanation.Requests is { } requests
-                ? OfRequests(requests, explanation.Now, version)
+                ? OfRequests(requests, explanation.Now, version, index)
                 : ["Nothing is known of the service's requests, because Journal:Capacity is 0."],
             .. List("These jobs wait:", explanation.Jobs, OfJob),
             .. List("These drains are still in progress:", drains[false].ToList(), drain => [OfDrain(drain)]),
@@ -52,11 +56,8 @@ internal static class ExplanationText
         return string.Join('\n', lines.Select(PrintableText.Escape));
     }
 
-    private static string[] OfPlan(string? run) => run is null ? [] :
-    [
-        $"The failure {run} of a sweep is planned. If no sweep is running, remove the plan: send {{}} to PUT /_emulator/sweep. "
-            + "A reset keeps it.",
-    ];
+    private static string[] OfPlan(string? run) =>
+        run is null ? [] : [$"The failure {run} of a sweep is planned. The plan outlasts a reset, until PUT /_emulator/sweep gets {{}}."];
 
     private static string[] OfDisturbances(IReadOnlyList<Disturbance> disturbances, bool isOfSweep) => List(
         isOfSweep ? "A sweep has injected these failures:" : "The test has injected these failures:",
@@ -72,6 +73,7 @@ internal static class ExplanationText
         [
             .. List($"These requests have failed, with Nomad {version.Text}{extent}:", requests.Failed, request => [OfFailure(request)]),
             .. List("These streams and watches have ended, and were not opened again:", requests.Ended, watch => [OfEnded(watch)]),
+            .. List(TimedOut, requests.TimedOut, watch => [Repeated(watch)]),
         ];
     }
 
@@ -96,7 +98,7 @@ internal static class ExplanationText
         return lines.Where(line => line.Applies).Select(line => line.Text);
     }
 
-    private static IEnumerable<string> OfRequests(ServiceRequests requests, DateTimeOffset now, EmulatedVersion version)
+    private static IEnumerable<string> OfRequests(ServiceRequests requests, DateTimeOffset now, EmulatedVersion version, ulong index)
     {
         if (requests.Last is not { } last)
         {
@@ -114,8 +116,9 @@ internal static class ExplanationText
         return
         [
             .. OfFailures(requests, version),
+            .. List("These are the last successful writes of the service:", requests.Writes, write => [OfWrite(write)]),
             .. List("These reads got old data, because they have the parameter stale:", requests.Stale, request => [Repeated(request)]),
-            .. List("These requests are open:", requests.Open, request => [OfOpen(request)]),
+            .. List("These requests are open:", requests.Open, request => [OfOpen(request, index)]),
             .. silence.OfType<string>(),
         ];
     }
@@ -131,10 +134,21 @@ internal static class ExplanationText
     private static string OfFailure(RequestSummary request) =>
         $"{Repeated(request)}{ResultOf(request)}{(request.Recovered ? "; a later one has succeeded" : "")}";
 
+    private static string OfWrite(RequestSummary write) => Repeated(write) + CircumstancesOf(write);
+
     private static string OfEnded(EndedWatch watch) => $"at {TimeOf(watch.Time)}: {NameOf(watch.Request)}{CircumstancesOf(watch.Request)}";
 
-    private static string OfOpen(RequestSummary request) =>
-        $"{Repeated(request)}: {(request.Watch ? "waits for a change" : "in progress")}{CircumstancesOf(request)}";
+    private static string OfOpen(RequestSummary request, ulong index)
+    {
+        var state = new ClassifiedRequest(request.Method, request.Target) switch
+        {
+            { IsWatch: false } => "in progress",
+            { IsStream: false, Index: var sent } when sent > index =>
+                $"waits for a change, but its index is above the cluster's index {index}, so no change up to index {sent} ends it",
+            _ => "waits for a change",
+        };
+        return $"{Repeated(request)}: {state}{CircumstancesOf(request)}";
+    }
 
     private static string Repeated(RequestSummary request) => request.Count == 1
         ? $"at {TimeOf(request.Time)}: {NameOf(request)}"

@@ -10,6 +10,7 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
 {
     // Other threads of a service can send a few requests before they notice that it stops.
     private const int MostRequestsWhileStopping = 3;
+    private const int ListedWrites = 5;
 
     private static readonly TimeSpan LeastSilence = TimeSpan.FromSeconds(1);
 
@@ -44,7 +45,9 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
             [.. entries.GroupBy(CallOf).Select(call => call.Last()).Where(IsLostWatch).Select(SummarizeEnd)],
             Math.Max(0, openCount),
             last is not null && HasGivenUpAfter(last) ? last[^1].Sequence : null,
-            _page.Dropped);
+            _page.Dropped,
+            [.. entries.Where(IsSuccessfulWrite).TakeLast(ListedWrites).Select(write => Summarize([write]))],
+            [.. FindTimedOut().Select(Summarize)]);
     }
 
     private static ClassifiedRequest Classify(JournalEntry entry) => new(entry.Request.Method, entry.Request.Target);
@@ -63,6 +66,9 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
     private static bool HasFailed(JournalEntry entry) =>
         entry.Status >= StatusCodes.Status400BadRequest
         || (entry.Status is JournalEntry.NoResponse && (entry.Fault ?? entry.Condition) is not null);
+
+    private static bool IsSuccessfulWrite(JournalEntry entry) =>
+        entry.Status is >= StatusCodes.Status200OK and < StatusCodes.Status300MultipleChoices && Classify(entry).IsWrite;
 
     // A blocking query that has returned a result, or has found that its object is gone, need not be sent again.
     private static bool IsLostWatch(JournalEntry entry) =>
@@ -103,6 +109,19 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
             last.ClusterTime);
     }
 
+    /// <summary>Groups the queries by route, because a service can watch each node only once.</summary>
+    private IEnumerable<List<JournalEntry>> FindTimedOut() => _page.Entries
+        .Where(entry => entry is { WasClosedNearEndOfWait: true, Status: JournalEntry.NoResponse })
+        .GroupBy(entry => entry.Request.Route, (_, closed) => closed.ToList())
+        .Where(closed => AreOfDifferentRounds(closed[0], closed[^1]));
+
+    // A service that stops closes the queries of all its workers together. That is no timeout.
+    private bool AreOfDifferentRounds(JournalEntry first, JournalEntry last)
+    {
+        var halfWait = Classify(first).ReadWait() / 2;
+        return last.ClusterTime - first.ClusterTime > halfWait || AgeOf(first) - AgeOf(last) > halfWait;
+    }
+
     private TimeSpan AgeOf(JournalEntry entry) => journal.ElapsedSince(entry.Request.Started);
 
     private TimeSpan AgeOfEnd(JournalEntry entry) => AgeOf(entry) - (entry.Duration ?? TimeSpan.Zero);
@@ -128,6 +147,8 @@ internal sealed class RequestFindings(RequestJournal journal, DateTimeOffset now
 /// <param name="OpenCount">The number of open requests, including those that the journal has dropped.</param>
 /// <param name="GaveUpAfter">The Sequence of a failed request after which the service has become silent; otherwise null.</param>
 /// <param name="Dropped">The number of older requests that the journal has dropped.</param>
+/// <param name="Writes">The last five writes that have succeeded, oldest first.</param>
+/// <param name="TimedOut">The blocking queries that the service keeps closing between 90% of wait and wait + wait/16.</param>
 internal sealed record ServiceRequests(
     RequestSummary? Last,
     IReadOnlyList<RequestSummary> Failed,
@@ -136,7 +157,9 @@ internal sealed record ServiceRequests(
     IReadOnlyList<EndedWatch> Ended,
     long OpenCount,
     long? GaveUpAfter,
-    long Dropped);
+    long Dropped,
+    IReadOnlyList<RequestSummary> Writes,
+    IReadOnlyList<RequestSummary> TimedOut);
 
 /// <summary>An event stream or a blocking query that the service has not opened again.</summary>
 /// <param name="Request">The request.</param>

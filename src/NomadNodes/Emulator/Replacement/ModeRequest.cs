@@ -7,14 +7,18 @@ namespace NomadNodes.Emulator;
 /// <summary>The options of a reset or a new cluster. Null stands for the value in the server's settings.</summary>
 internal class ModeRequest
 {
+    [Takes("the name of a seed, such as \"demo\" or \"empty\"")]
     public string? Seed { get; set; }
 
+    [Choice<SimulationMode>]
     public string? Simulation { get; set; }
 
+    [Choice<Edition>]
     public string? Edition { get; set; }
 
     public bool? Acl { get; set; }
 
+    [Takes("a version in quotes, such as \"1.9\"")]
     public string? NomadVersion { get; set; }
 
     public bool? UseJobTimes { get; set; }

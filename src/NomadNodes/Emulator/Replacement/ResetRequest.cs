@@ -8,6 +8,7 @@ internal sealed class ResetRequest : ModeRequest
 {
     public static IValidator<ResetRequest> Rules { get; } = new Validator();
 
+    [Choice<ClockWaits>]
     public string? Waits { get; set; }
 
     public ClockWaits? ParseWaits() => Parse<ClockWaits>(Waits);

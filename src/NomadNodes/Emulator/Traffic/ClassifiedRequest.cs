@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -66,6 +67,18 @@ internal sealed class ClassifiedRequest
 
     /// <summary>Gets whether the request waits for changes of the state: a blocking query or an event stream.</summary>
     public bool IsWatch => Responder is Responder.EventStream || (Index > 0 && Responder is not Responder.Agent);
+
+    /// <summary>Gets the wait of a blocking query, without its random extension.</summary>
+    public TimeSpan ReadWait()
+    {
+        var sent = DurationText.Parse(GoQuery.Parse(Target).Get("wait"));
+        return sent > TimeSpan.Zero && sent < BlockingQuery.LongestWait ? sent.Value : BlockingQuery.LongestWait;
+    }
+
+    /// <summary>
+    /// Gets whether a time is between 90% of the wait and the end of its longest extension. Such a timeout is too short, but gets no hint.
+    /// </summary>
+    public bool IsNearEndOfWait(TimeSpan time) => time / ReadWait() is >= 0.9 and <= 1 + (1.0 / 16);
 
     public static ClassifiedRequest Of(HttpContext context)
     {

@@ -240,6 +240,10 @@ internal sealed class TrafficMiddleware(
             {
                 entry?.WatchEnd = clock.GetUtcNow();
             }
+            else if (request is { IsWatch: true, IsStream: false })
+            {
+                entry?.WasClosedNearEndOfWait = request.IsNearEndOfWait(loops.Now.Since(arrived));
+            }
 
             entry?.End();
             var sent = body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default;

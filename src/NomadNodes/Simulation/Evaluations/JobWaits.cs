@@ -68,14 +68,16 @@ internal sealed class JobWaits(Snapshot state)
 
         var name = NameOf(new JobKey(job.Namespace, job.ID), job, group.Name);
         var ofCount = IsOnEveryNode(job) ? "" : $" of {group.Count}";
-        return new JobWait($"{name}: {placed}{ofCount} placed; {reason}", blocked is not null);
+        var unknown = allocs.Count(IsUnknown);
+        var doubt = unknown > 0 ? $", but {unknown} unknown, because the node does not respond" : "";
+        return new JobWait($"{name}: {placed}{ofCount} placed{doubt}; {reason}", blocked is not null);
     }
 
     /// <summary>Gets why a group without a blocked evaluation lacks allocations, or null if it lacks none.</summary>
     private string? ReasonIfNotBlocked(Job job, TaskGroup group, IEnumerable<Allocation> allocs, List<Evaluation> evals, int placed)
     {
         var starting = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Pending });
-        var unknown = allocs.Count(alloc => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Unknown });
+        var unknown = allocs.Count(IsUnknown);
         var isShort = placed - unknown < (IsOnEveryNode(job) ? Math.Min(1, group.Count) : group.Count);
         if (isShort && evals.Find(eval => eval.Status == EvalStatus.Pending) is { } pending)
         {
@@ -94,7 +96,7 @@ internal sealed class JobWaits(Snapshot state)
 
         if (unknown > 0)
         {
-            return $"{unknown} unknown, because the node does not respond";
+            return "no replacement is planned";
         }
 
         if (evals.FirstOrDefault()?.FailedTGAllocs?.GetValueOrDefault(group.Name) is { } failure)
@@ -110,6 +112,8 @@ internal sealed class JobWaits(Snapshot state)
 
         return IsOnEveryNode(job) ? "no node suits the job" : "no replacement is planned";
     }
+
+    private static bool IsUnknown(Allocation alloc) => alloc is { IsTerminal: false, ClientStatus: AllocClientStatus.Unknown };
 
     private static bool IsOnEveryNode(Job job) => job.Type is JobType.System or JobType.Sysbatch;
 

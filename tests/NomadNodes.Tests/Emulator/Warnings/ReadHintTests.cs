@@ -184,20 +184,5 @@ public sealed class ReadHintTests : WarningTest
         return Task.CompletedTask;
     }
 
-    /// <summary>Sends blocking queries, and closes their connections after an action.</summary>
-    private async Task CloseAsync(int count, Func<Task> meanwhile)
-    {
-        var clients = Enumerable.Range(0, count).Select(_ => new TcpClient()).ToList();
-        foreach (var client in clients)
-        {
-            await client.ConnectAsync(IPAddress.Loopback, Server.Port);
-            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"GET {Watch} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
-        }
-
-        await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<BlockedReaders>().CountResting() == count);
-        await meanwhile();
-        clients.ForEach(client => client.Dispose());
-        var open = Server.Cluster.Get<OpenRequests>();
-        await Timeouts.WaitUntilAsync(() => open.Begun == open.Ended);
-    }
+    private Task CloseAsync(int count, Func<Task> meanwhile) => CloseWatchesAsync(Watch, count, meanwhile);
 }

@@ -1,6 +1,11 @@
 using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
 using System.Text.Json;
+using NomadNodes.Emulator;
 using NomadNodes.Settings;
+using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -53,6 +58,23 @@ public abstract class WarningTest : IAsyncLifetime
     }
 
     internal Task AdvanceAsync(string by) => Server.SendOkAsync("POST", "/_emulator/clock/advance", $$"""{"By": "{{by}}"}""");
+
+    /// <summary>Sends blocking queries, and closes their connections after an action.</summary>
+    internal async Task CloseWatchesAsync(string target, int count, Func<Task> meanwhile)
+    {
+        var clients = Enumerable.Range(0, count).Select(_ => new TcpClient()).ToList();
+        foreach (var client in clients)
+        {
+            await client.ConnectAsync(IPAddress.Loopback, Server.Port);
+            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"GET {target} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+        }
+
+        await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<BlockedReaders>().CountResting() == count);
+        await meanwhile();
+        clients.ForEach(client => client.Dispose());
+        var open = Server.Cluster.Get<OpenRequests>();
+        await Timeouts.WaitUntilAsync(() => open.Begun == open.Ended);
+    }
 
     internal sealed record Seen(string Kind, long Count, string Text, string? Request);
 }

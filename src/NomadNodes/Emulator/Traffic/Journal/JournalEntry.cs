@@ -54,6 +54,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
         set => _watchEndTicks = value?.UtcTicks ?? None;
     }
 
+    /// <summary>Gets or sets whether the client closed this blocking query when its wait was almost over.</summary>
+    public bool WasClosedNearEndOfWait { get; set; }
+
     /// <summary>Gets the body, or null until the endpoint has read it.</summary>
     public JournalBody? Body => _body;
 

@@ -63,16 +63,10 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
         }
     }
 
-    private static TimeSpan WaitOf(ClassifiedRequest request)
-    {
-        var sent = DurationText.Parse(GoQuery.Parse(request.Target).Get("wait"));
-        return sent > TimeSpan.Zero && sent < BlockingQuery.LongestWait ? sent.Value : BlockingQuery.LongestWait;
-    }
-
     private void CountAbandoned(ClientExchange exchange, Instant begun)
     {
         var key = QueryKey.Of(exchange.Context, exchange.Request);
-        var wait = WaitOf(exchange.Request);
+        var wait = exchange.Request.ReadWait();
         lock (_lock)
         {
             // With a shared clock, a client can close its query before the server's clock has reached the client's time. So only the times

@@ -38,7 +38,9 @@ internal static partial class WantedType
     /// <param name="value">The wrong value, if it is known.</param>
     public static string Advice(JsonTypeInfo type, JsonPropertyInfo? member, JsonElement value)
     {
-        var wanted = member is null || !SavedValues.IsDuration(member) ? Describe(type)
+        var takes = member?.AttributeProvider?.GetCustomAttributes(inherit: false).OfType<TakesAttribute>().FirstOrDefault();
+        var wanted = takes is not null ? takes.Values
+            : member is null || !SavedValues.IsDuration(member) ? Describe(type)
             : SavedValues.IsNanoseconds(member) ? "a duration, such as \"1h30m\", or a whole number of nanoseconds"
             : "a duration with its unit in quotes, such as \"60s\" or \"250ms\"";
         // A list of custom objects that is cut off has only the spaces between them.
