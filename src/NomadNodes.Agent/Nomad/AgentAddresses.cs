@@ -12,12 +12,17 @@ internal static class AgentAddresses
 
     public static AdvertisedAddresses Advertised(ConfigTree tree) => new()
     {
-        Http = tree.Text("advertise", "http"),
-        Rpc = tree.Text("advertise", "rpc"),
-        Serf = tree.Text("advertise", "serf"),
+        Http = WithoutTemplate(tree.Text("advertise", "http")),
+        Rpc = WithoutTemplate(tree.Text("advertise", "rpc")),
+        Serf = WithoutTemplate(tree.Text("advertise", "serf")),
         RpcPort = PortOf(tree, "rpc", 4647),
         SerfPort = PortOf(tree, "serf", 4648),
     };
+
+    public static IEnumerable<string> TemplateWarnings(ConfigTree tree) =>
+        from service in Services
+        where tree.Text("advertise", service.Key) is { } address && IsTemplate(address)
+        select $"advertise.{service.Key} is a template, which NomadNodes does not evaluate. It advertises the listening address instead.";
 
     /// <summary>
     /// Returns null if other agents can connect to this one. Nomad: a loopback address is advertised only in development mode, or if the
@@ -46,7 +51,21 @@ internal static class AgentAddresses
             return !isDev && IsLoopback(bind) ? "Defaulting advertise to localhost is unsafe, please set advertise manually" : null;
         }
 
-        return HasPort(AdvertisedAddresses.Join(advertised, "", port)) ? null : "the port is not a number";
+        return HasPort(AdvertisedAddresses.Join(WithoutTemplate(advertised), "", port)) ? null : "the port is not a number";
+    }
+
+    private static bool IsTemplate(string address) => address.Contains("{{", StringComparison.Ordinal);
+
+    /// <summary>Keeps only the port that follows a template, as in <c>:4647</c>. Returns null for a template without one.</summary>
+    private static string? WithoutTemplate(string? address)
+    {
+        if (address is null || !IsTemplate(address))
+        {
+            return address;
+        }
+
+        var colon = address.LastIndexOf(':');
+        return colon > address.LastIndexOf('}') ? address[colon..] : null;
     }
 
     private static int PortOf(ConfigTree tree, string key, int otherwise) =>

@@ -44,7 +44,7 @@ internal static class AgentOutput
     }
 
     private static string Advertised(AgentPlan plan, ServerApp app) =>
-        AdvertisedAddresses.Join(plan.Tree.Text("advertise", "http"), Callable(app.Address.Host), app.Address.Port);
+        AdvertisedAddresses.Join(AgentAddresses.Advertised(plan.Tree).Http, Callable(app.Address.Host), app.Address.Port);
 
     private static string Endpoints(AgentPlan plan, string http, string host) =>
         $"HTTP: {http}; RPC: {host}:{plan.Tree.Text("ports", "rpc") ?? DefaultRpcPort}; Serf: "

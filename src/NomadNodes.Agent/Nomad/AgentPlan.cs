@@ -51,6 +51,11 @@ internal sealed class AgentPlan
             warn?.Invoke("mTLS is not configured - Nomad is not secure without mTLS!");
         }
 
+        foreach (var warning in AgentAddresses.TemplateWarnings(tree))
+        {
+            warn?.Invoke(warning);
+        }
+
         if (plan.DataError() is { } missing)
         {
             throw new AgentConfigException(missing);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using NomadNodes.Model;
 
@@ -58,15 +59,20 @@ internal sealed record AdvertisedAddresses
     public int SerfPort { get; init; } = 4648;
 
     /// <summary>Combines an advertised address with its defaults.</summary>
-    /// <param name="advertised">The advertised address, or null.</param>
+    /// <param name="advertised">The advertised address, only its port as in <c>:4647</c>, or null.</param>
     /// <param name="host">The host on which the agent listens.</param>
     /// <param name="port">The port for an address without one.</param>
     /// <returns>The address as <c>host:port</c>.</returns>
     public static string Join(string? advertised, string host, int port)
     {
+        if (advertised is [':', .. var digits] && ushort.TryParse(digits, CultureInfo.InvariantCulture, out var ownPort))
+        {
+            return Join(null, host, ownPort);
+        }
+
         var name = advertised ?? host;
-        var hasPort = name.LastIndexOf(':') is var colon and > 0
-            && (name[colon - 1] == ']' || name.IndexOf(':', StringComparison.Ordinal) == colon);
+        var hasPort = name.LastIndexOf(':') is var colon and >= 0
+            && (name.IndexOf(':', StringComparison.Ordinal) == colon || name[colon - 1] == ']');
         if (hasPort)
         {
             return name;

@@ -28,11 +28,27 @@ public sealed class AgentCommandTests
         "Error starting agent: server config setup failed: failed to parse max job source bytes: unhandled size name: xb",
         Assert.Throws<AgentConfigException>(() => PrepareWith("server { job_max_source_size = \"5 xb\" }")).Message);
 
-    private static ServerSettings PrepareWith(string configuration)
+    [Theory]
+    [InlineData("{{ GetPrivateIP }}", "127.0.0.1:4647", true)]
+    [InlineData("{{ GetPrivateIP }}:5647", "127.0.0.1:5647", true)]
+    [InlineData("[{{ GetPublicIP }}]:5647", "127.0.0.1:5647", true)]
+    [InlineData("{{ GetInterfaceIP `eth0:1` }}", "127.0.0.1:4647", true)]
+    [InlineData("::1", "[::1]:4647", false)]
+    public void Prepare_AdvertisesTheListeningAddress_ForATemplate(string advertised, string expected, bool warns)
+    {
+        using var errors = new StringWriter();
+
+        var settings = PrepareWith($"advertise {{ rpc = \"{advertised}\" }}", errors);
+
+        Assert.Equal(expected, ServerFacts.From(settings).RpcAddress);
+        Assert.Equal(warns, errors.ToString().Contains("WARNING: advertise.rpc is a template", StringComparison.Ordinal));
+    }
+
+    private static ServerSettings PrepareWith(string configuration, TextWriter? errors = null)
     {
         using var directory = new AgentDirectory();
         var file = Path.Combine(directory.Path, "agent.hcl");
         File.WriteAllText(file, configuration);
-        return AgentCommand.Prepare(AgentCommandLine.Parse(["-dev", "-config", file]), TextWriter.Null).Settings;
+        return AgentCommand.Prepare(AgentCommandLine.Parse(["-dev", "-config", file]), errors ?? TextWriter.Null).Settings;
     }
 }

@@ -69,7 +69,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
     }
 
     private static NodesRequest? IfComplete(IReadOnlyList<Node>? nodes, bool fill) =>
-        nodes is null || nodes.Any(node => DocumentCpu.NeedsDocument(node, fill)) ? null : new NodesRequest(nodes, fill);
+        nodes is null || nodes.Any(node => DocumentSizes.NeedsDocument(node, fill)) ? null : new NodesRequest(nodes, fill);
 
     private static NodesRequest? Read(JsonElement root, DocumentErrors errors)
     {
@@ -103,7 +103,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
             return null;
         }
 
-        var node = DocumentCpu.Complete(DocumentNode.Complete(read, element, "", errors), element, fill, "", errors);
+        var node = DocumentSizes.Complete(DocumentNode.Complete(read, element, "", errors), element, fill, "", errors);
         return new([node], fill, [boot.TimesOf(node, default, "", errors)]) { IsAlone = true };
     }
 
@@ -120,7 +120,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
         var boots = list.EnumerateArray()
             .Select((element, i) => BootMembers.Read(element, $"Nodes[{i}].", errors).TimesOf(nodes[i], ofRequest, $"Nodes[{i}].", errors))
             .ToList();
-        return new NodesRequest(DocumentCpu.CompleteAll(nodes, list, fills, errors), fill, boots) { Fills = fills };
+        return new NodesRequest(DocumentSizes.CompleteAll(nodes, list, fills, errors), fill, boots) { Fills = fills };
     }
 
     private static NodesRequest ReadWrapped(JsonElement root, JsonElement nodes, DocumentErrors errors)

@@ -62,7 +62,7 @@ internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleReque
             errors.Warn("A fleet is filled", () => $"{place}Fill: was ignored, because the nodes of a fleet are always filled.");
         }
 
-        return DocumentCpu.Complete(template, sent, fill: true, place, errors);
+        return DocumentSizes.Complete(template, sent, fill: true, place, errors);
     }
 
     private static ScaleRequest? Read(JsonElement root, DocumentErrors errors)

@@ -78,7 +78,7 @@ internal static class SeededState
     /// <param name="known">The state whose secrets are kept where the document has none.</param>
     public static Snapshot Restore(StateDocument exported, Snapshot known, Func<Guid> newId, ServerSettings settings)
     {
-        var nodes = exported.Nodes?.Select(DocumentCpu.WithTotalOfProcessors).Select((node, at) => IsFilled(exported, at)
+        var nodes = exported.Nodes?.Select(DocumentSizes.WithTotalOfProcessors).Select((node, at) => IsFilled(exported, at)
             ? NodeCanonical.Registered(NodeFiller.Fill(node, settings.Integrations, settings.Agent.Release))
             : node);
         return ExportedState.ToSnapshot(ExportedStateSecrets.Complete(exported with { Nodes = nodes?.ToList() }, known, newId));

@@ -101,6 +101,6 @@ internal static class StateDocumentReader
 
         var fills = FillMember.OfNodes(list, document.Fill is true, errors);
         var nodes = document.Index is null ? DocumentNode.CompleteAll(document.Nodes, list, errors) : document.Nodes;
-        return document with { Nodes = DocumentCpu.CompleteAll(nodes, list, fills, errors), Fills = fills };
+        return document with { Nodes = DocumentSizes.CompleteAll(nodes, list, fills, errors), Fills = fills };
     }
 }

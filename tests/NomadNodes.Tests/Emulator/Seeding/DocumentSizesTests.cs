@@ -5,8 +5,8 @@ using static NomadNodes.Tests.Support.ManualCluster;
 
 namespace NomadNodes.Tests.Emulator;
 
-/// <summary>A node gets the CPU that its document asks for, or the response says that it does not.</summary>
-public sealed class DocumentCpuTests
+/// <summary>A node gets the sizes that its document asks for, or the response says that it does not.</summary>
+public sealed class DocumentSizesTests
 {
     private const string Sized = """ "NodeResources": {"Cpu": {"CpuShares": 2000} }, """;
 
@@ -22,28 +22,35 @@ public sealed class DocumentCpuTests
     [InlineData("""{"Cpu": {"TotalCpuCores": 1}, "Processors": {"Topology": {"Cores": [{"BaseSpeed": 900}]} } }""", 900)]
     public async Task FilledNode_WithOnlyCores_GetsTheirTypicalSpeed(string resources, int mhz)
     {
-        await using var server = await StartAsync();
-        var node = $$"""{"NodeResources": {{resources}} }""";
-        var filled = $$"""{"NodeResources": {{resources}}, "Fill": true}""";
-        (string Method, string Path, string Body)[] forms =
-        [
-            ("PUT", "nodes", filled),
-            ("PUT", "nodes", $"[{filled}]"),
-            ("PUT", "nodes", $$"""{"Nodes": [{{node}}], "Fill": true}"""),
-            ("POST", "nodes/scale", $$"""{"Count": 1, "Template": {{node}} }"""),
-            ("PUT", "state", $$"""{"Nodes": [{{node}}], "Fill": true}"""),
-            ("PUT", "state", $$"""{"Fleet": {"Count": 1, "Template": {{node}} } }"""),
-        ];
-
-        foreach (var (method, path, body) in forms)
+        foreach (var read in await FillInEachFormAsync($"\"NodeResources\": {resources}"))
         {
-            await server.SendOkAsync("PUT", "/_emulator/state", "{}");
-
-            Assert.Empty(WarningsOf(await server.SendOkAsync(method, $"/_emulator/{path}", body)));
-
-            var read = await server.ReadNodeAsync((await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!);
             Assert.Equal((mhz, $"{mhz}"), (SharesOf(read), read.GetProperty("Attributes").GetProperty("cpu.totalcompute").GetString()));
         }
+    }
+
+    [Theory]
+    [InlineData(""" "NodeResources": {"Cpu": {}, "Memory": {}, "Disk": {} } """, true, true, true)]
+    [InlineData(""" "NodeResources": {"Cpu": {"CpuShares": null}, "Memory": {"MemoryMB": null} } """, true, true, true)]
+    [InlineData(""" "NodeResources": {"Cpu": {"CpuShares": 0}, "Disk": {"DiskMB": null} } """, false, true, true)]
+    [InlineData(""" "NodeResources": {"Cpu": {"TotalCpuCores": null}, "memory": {"memorymb": 0} } """, true, false, true)]
+    [InlineData(""" "NodeResources": {"Memory": null, "Disk": {"DiskMB": 0} } """, true, true, false)]
+    public async Task FilledNode_GetsEachSizeThatHasNoValue(string members, bool cpu, bool memory, bool disk)
+    {
+        foreach (var read in await FillInEachFormAsync(members))
+        {
+            Assert.Equal((cpu, memory, disk), (SharesOf(read) > 0, MegabytesOf(read, "Memory") > 0, MegabytesOf(read, "Disk") > 0));
+        }
+    }
+
+    [Fact]
+    public async Task FilledNode_KeepsItsLegacySizes_AndGetsTheOthers()
+    {
+        await using var server = await StartAsync();
+
+        await AddNodeAsync(server, members: """ "Resources": {"CPU": 700, "MemoryMB": null, "DiskMB": 0}, """);
+
+        var read = await server.ReadNodeAsync();
+        Assert.Equal((700, true, 0), (SharesOf(read), MegabytesOf(read, "Memory") > 0, MegabytesOf(read, "Disk")));
     }
 
     [Fact]
@@ -112,6 +119,37 @@ public sealed class DocumentCpuTests
 
         Assert.StartsWith($"{place}NodeResources.Cpu.CpuShares: is 0, but", Assert.Single(WarningsOf(response)), StringComparison.Ordinal);
     }
+
+    private static async Task<List<JsonElement>> FillInEachFormAsync(string members)
+    {
+        await using var server = await StartAsync();
+        var node = $$"""{ {{members}} }""";
+        var filled = $$"""{ {{members}}, "Fill": true}""";
+        (string Method, string Path, string Body)[] forms =
+        [
+            ("PUT", "nodes", filled),
+            ("PUT", "nodes", $"[{filled}]"),
+            ("PUT", "nodes", $$"""{"Nodes": [{{node}}], "Fill": true}"""),
+            ("POST", "nodes/scale", $$"""{"Count": 1, "Template": {{node}} }"""),
+            ("PUT", "state", $$"""{"Nodes": [{{node}}], "Fill": true}"""),
+            ("PUT", "state", $$"""{"Fleet": {"Count": 1, "Template": {{node}} } }"""),
+        ];
+
+        List<JsonElement> nodes = [];
+        foreach (var (method, path, body) in forms)
+        {
+            await server.SendOkAsync("PUT", "/_emulator/state", "{}");
+
+            Assert.Empty(WarningsOf(await server.SendOkAsync(method, $"/_emulator/{path}", body)));
+
+            nodes.Add(await server.ReadNodeAsync((await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("ID").GetString()!));
+        }
+
+        return nodes;
+    }
+
+    private static int MegabytesOf(JsonElement node, string part) =>
+        node.GetProperty("NodeResources").GetProperty(part).GetProperty($"{part}MB").GetInt32();
 
     // A list has the stored form of a node, which the scheduler uses.
     private static async Task<(int Read, int Listed)> ReadAndListedSharesAsync(TestServer server) =>
