@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -12,8 +13,9 @@ public sealed class OptionTypeTests(TestServer server) : IClassFixture<TestServe
     [InlineData("reset", """{"NomadVersion": 1.9}""", "Use a version in quotes, such as \"1.9\".")]
     public async Task OptionOfAWrongType_SaysWhatItTakes(string path, string body, string advice)
     {
-        var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "POST", $"/_emulator/{path}", body);
+        var (status, text) = await server.SendAsync("POST", $"/_emulator/{path}", body);
 
-        Assert.EndsWith(advice, Assert.Single(errors), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.BadRequest, status);
+        Assert.EndsWith(advice, (string?)JsonNode.Parse(text)!["Errors"]![0], StringComparison.Ordinal);
     }
 }

@@ -242,7 +242,7 @@ internal sealed class TrafficMiddleware(
             }
             else if (request is { IsWatch: true, IsStream: false })
             {
-                entry?.WasClosedNearEndOfWait = request.IsNearEndOfWait(loops.Now.Since(arrived));
+                entry?.WasClosedNearEndOfWait = request.IsNearEndOfWait(AgeOf(entry, arrived));
             }
 
             entry?.End();
@@ -251,6 +251,15 @@ internal sealed class TrafficMiddleware(
             // A repetition after an injected failure is a retry that needs no time to pass, unless only time ends the rule.
             open.End(context, request, body?.Bytes ?? default, isInjected && fault!.Rule.For is null ? null : begun);
         }
+    }
+
+    /// <summary>Gets the longer of the real time and the cluster's time since the arrival, because a timeout can follow either.</summary>
+    private TimeSpan AgeOf(JournalEntry entry, Instant arrived)
+    {
+        var real = loops.Now.Real - arrived.Real;
+        var lag = TimeSpan.FromTicks(clock.GetCaughtUpTimestamp() - clock.GetTimestamp());
+        var simulated = clock.GetUtcNow() + lag - entry.ClusterTime;
+        return real > simulated ? real : simulated;
     }
 
     private readonly record struct Exchange(

@@ -36,7 +36,12 @@ public sealed class ExplainedRequestTests : WarningTest
         await Server.SendOkAsync("PUT", "/_emulator/clock", """{"Waits": "real"}""");
         for (var round = 0; round < rounds; round++)
         {
-            await CloseWatchesAsync($"/v1/node/pools?index=999{wait}", workers, () => AdvanceAsync(timeout));
+            await CloseWatchesAsync($"/v1/node/pools?index=999{wait}", workers, () =>
+            {
+                // The hint tells overlapping queries by their real times.
+                RealTime.Advance(TimeSpan.FromMilliseconds(1));
+                return AdvanceAsync(timeout);
+            });
             await AdvanceAsync("20s");
         }
 

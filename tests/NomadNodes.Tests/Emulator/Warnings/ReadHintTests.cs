@@ -1,10 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
-using System.Text;
-using NomadNodes.Emulator;
-using NomadNodes.State;
-using NomadNodes.Tests.Support;
-
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>The hints about blocking queries, pages and stale reads.</summary>
