@@ -200,7 +200,7 @@ public sealed class JobsHandle
 
     private static bool IsRunning(NomadJob job, IReadOnlyList<NomadAllocation> allocations)
     {
-        if (job.Type is "system" or "sysbatch")
+        if (job.Type is "system" or "sysbatch" && job.TaskGroups.Any(group => group.Count > 0))
         {
             return allocations.Any(one => one.IsRunning) && allocations.All(one => one.IsRunning || one.DesiredStatus != "run");
         }

@@ -120,8 +120,8 @@ internal static class NodeDocs
     public static readonly EndpointDoc Purge = new("Purge a node")
     {
         Description = "Removes the node. The body is not read.",
-        // Another node of the demo cluster, so that the other examples still work afterwards.
         Acl = $"{WriteRule}.",
+        // Another node of the demo cluster, so that the other examples still work afterwards.
         Parameters = [Id with { Example = "abaa34b7-d591-3d84-a515-1a06648a93d3" }],
         Responses = [ResponseDoc.Written("Done.", NodeExamples.PurgeResponse), .. WriteErrors],
     };

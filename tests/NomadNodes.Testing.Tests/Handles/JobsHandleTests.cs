@@ -52,6 +52,15 @@ public sealed class JobsHandleTests
     }
 
     [Fact]
+    public async Task RunAsync_AwaitsNothing_ForASystemJobWithTheCountZero()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await nomad.Nodes.AddAsync();
+
+        Assert.Empty(await nomad.Jobs.RunAsync("agent", build: j => j.OfType("system").WithCount(0)));
+    }
+
+    [Fact]
     public async Task WaitForRunningAsync_WaitsForASystemJobOnEveryNode()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.StartDelay = TimeSpan.Zero);

@@ -52,6 +52,7 @@ internal static class JobRegistrationRules
             return JobErrors.TypeChanged(known.Type, job.Type);
         }
 
+        // Nomad: a dispatched job is not parameterized, so it cannot be registered again with the block of its parent.
         return JobErrors.KindChanged("periodic", known.Periodic is not null, job.Periodic is not null)
             ?? JobErrors.KindChanged("parameterized", known.IsParameterized, job.IsParameterized);
     }
@@ -72,7 +73,6 @@ internal static class JobRegistrationRules
     public static ApiError? CheckPool(WriteTransaction write, Job job) =>
         write.NodePools.Find(new TextKey(job.NodePool)) is null ? JobErrors.NoPool(job.ID, job.NodePool) : null;
 
-    // Nomad: a dispatched job has the block of its parent, but is not parameterized. So it cannot be registered again with that block.
     private static ValidationErrors PlaceErrors(WriteTransaction write, Job job)
     {
         var errors = new ValidationErrors();

@@ -41,6 +41,7 @@ internal sealed class JobWaits(Snapshot state)
         List<JobWait> waits = [.. (job.TaskGroups ?? []).Select(group => Explain(job, group, allocs[group.Name], evals)).OfType<JobWait>()];
         if (state.DeploymentsOfJob(key).MaxBy(deployment => deployment.CreateIndex) is
             { Status: not (DeploymentStatus.Successful or DeploymentStatus.Cancelled), TaskGroups: { } groups } last
+            && last.JobVersion == job.Version
             && (waits.Count == 0 || last.Status == DeploymentStatus.Failed))
         {
             var health = $"{groups.Values.Sum(group => group.HealthyAllocs)} of {groups.Values.Sum(group => group.DesiredTotal)} healthy";
