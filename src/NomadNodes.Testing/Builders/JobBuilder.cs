@@ -26,6 +26,7 @@ public sealed class JobBuilder
     internal bool HasRawMembers { get; private set; }
 
     /// <summary>Sets the type of the job: <c>service</c> (the default), <c>batch</c>, <c>system</c> or <c>sysbatch</c>.</summary>
+    /// <remarks>The last two reset the count to 1 for each node. To change it, call <see cref="WithCount"/> afterwards.</remarks>
     public JobBuilder OfType(string type)
     {
         // Nomad: the count of a group in a system job can only be 0 or 1.

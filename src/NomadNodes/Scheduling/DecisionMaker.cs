@@ -62,8 +62,8 @@ internal static class DecisionMaker
         Completed = Complete(run) with { FailedTGAllocs = run.Failures.Count > 0 ? run.Failures : null },
         CanceledEvals =
         [
-            .. from blocked in run.State.BlockedEvals(run.Eval.Namespace, run.Eval.JobID)
-               where blocked.ID != run.Eval.ID
+            .. from blocked in run.State.EvalsOfJob(run.Eval.Namespace, run.Eval.JobID)
+               where blocked.Status == EvalStatus.Blocked && blocked.ID != run.Eval.ID
                select blocked with { Status = EvalStatus.Canceled, StatusDescription = Descriptions.EvalSuccessful(run.Eval.ID) },
         ],
     };

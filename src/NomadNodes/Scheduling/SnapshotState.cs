@@ -42,19 +42,7 @@ internal sealed class SnapshotState(Snapshot snapshot, SchedulerConfiguration co
         return latest;
     }
 
-    public IReadOnlyList<Evaluation> BlockedEvals(string @namespace, string jobId)
-    {
-        var blocked = new List<Evaluation>();
-        foreach (var eval in snapshot.EvalsOfJob(new JobKey(@namespace, jobId)))
-        {
-            if (eval.Status == EvalStatus.Blocked)
-            {
-                blocked.Add(eval);
-            }
-        }
-
-        return blocked;
-    }
+    public IEnumerable<Evaluation> EvalsOfJob(string @namespace, string jobId) => snapshot.EvalsOfJob(new JobKey(@namespace, jobId));
 }
 
 /// <summary>The state that the scheduler can read. It does not change during an evaluation.</summary>
@@ -82,6 +70,5 @@ internal interface ISchedulerState
     /// <summary>Gets the latest deployment of the job.</summary>
     Deployment? LatestDeployment(string @namespace, string jobId);
 
-    /// <summary>Gets the evaluations with the status <c>blocked</c>. A system job can have one for each full node.</summary>
-    IReadOnlyList<Evaluation> BlockedEvals(string @namespace, string jobId);
+    IEnumerable<Evaluation> EvalsOfJob(string @namespace, string jobId);
 }

@@ -46,11 +46,11 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task SystemJob_CountsOnceForEachNodeThatItWaitsFor()
+    public async Task SystemJob_CountsOnlyOneOfTheNodesThatItWaitsFor()
     {
         await RunAsync("agent", """ "Type": "system", "Datacenters": ["a"]""", """{"MemoryMB": 10000}""");
 
-        Assert.Contains("job_memory agent,default 20000", await ReadAsync());
+        Assert.Contains("job_memory agent,default 10000", await ReadAsync());
     }
 
     private async Task RunAsync(string id, string members, string resources, int count = 1) =>

@@ -52,8 +52,7 @@ internal sealed class World : ISchedulerState
 
     public Deployment? LatestDeployment(string @namespace, string jobId) => _deployments.FindLast(deployment => deployment.JobID == jobId);
 
-    public IReadOnlyList<Evaluation> BlockedEvals(string @namespace, string jobId) =>
-        [.. _evals.Values.Where(eval => eval.JobID == jobId && eval.Status == EvalStatus.Blocked)];
+    public IEnumerable<Evaluation> EvalsOfJob(string @namespace, string jobId) => _evals.Values.Where(eval => eval.JobID == jobId);
 
     public Node Put(Node node) => _nodes[node.ID] = node;
 

@@ -46,6 +46,26 @@ public sealed class SystemJobTests
     }
 
     [Fact]
+    public async Task BlockedEvaluation_ReplacesTheFailedAllocation_ForWhichItHasWaited()
+    {
+        var large = """ "Resources": {"MemoryMB": 5000} """;
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterAsync(
+            """ "Update": {"MaxParallel": 0} """, SystemType, large + """, "Config": {"run_for": "1m", "exit_code": 2} """);
+        await cluster.AdvanceAsync(90);
+        await cluster.RegisterJobAsync(
+            $$"""{"ID": "other", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "mock_driver", {{large}} }]}]}""");
+        await cluster.Bench.Get<JobActions>().EvaluateAsync("default", "web", forceReschedule: false);
+        await cluster.AdvanceAsync(10);
+        Assert.Equal("other", Assert.Single(cluster.Live).JobID);
+
+        await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "other", purge: false);
+        await cluster.AdvanceAsync(10);
+
+        Assert.Equal("web", Assert.Single(cluster.Live).JobID);
+    }
+
+    [Fact]
     public async Task SysbatchAllocation_HasNoHealth()
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1, JobTimes with { BatchDuration = TimeSpan.FromHours(1) });

@@ -36,7 +36,7 @@ internal static class BlockedResourceMetrics
         ];
     }
 
-    /// <param name="isOfOneNode">Whether the evaluation waits for one node of a system job. Its failures include the other nodes.</param>
+    /// <param name="isOfOneNode">Whether the job runs on every node. Nomad: only its first full node counts.</param>
     private static Demand DemandOf(IEnumerable<AllocMetric> failures, bool isOfOneNode)
     {
         var demand = default(Demand);

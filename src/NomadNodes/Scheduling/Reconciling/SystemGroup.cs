@@ -14,6 +14,7 @@ internal sealed class SystemGroup(
     private int _canaries;
     private readonly List<AllocMetric> _filtered = [];
     private long? _rollingLeft;
+    private ulong? _waitingSince;
     private int _placed;
     private int _withoutRoom;
     private int _ended;
@@ -355,14 +356,26 @@ internal sealed class SystemGroup(
             return last.Job?.CreateIndex == job.CreateIndex;
         }
 
-        // An evaluation that the end of an allocation can cause does not replace it, because that would repeat without an end. This holds
-        // for a blocked evaluation, and for that of a deployment until it fails.
-        var mayFollowFromItsEnd = run.Eval.TriggeredBy == EvalTrigger.QueuedAllocs
-            || (run.Eval.TriggeredBy == EvalTrigger.DeploymentWatcher && !deployments.HasFailed);
-        return last is { IsOverForClient: true, IsServerTerminal: false }
-            && mayFollowFromItsEnd
-            && AllocClassifier.IsCurrent(last, job);
+        if (last is not { IsOverForClient: true, IsServerTerminal: false } || !AllocClassifier.IsCurrent(last, job))
+        {
+            return false;
+        }
+
+        // The end of an allocation can cause these evaluations. If they replaced it, a crashing task would repeat without an end.
+        return run.Eval.TriggeredBy switch
+        {
+            EvalTrigger.DeploymentWatcher => !deployments.HasFailed,
+            EvalTrigger.QueuedAllocs => last.ModifyIndex > (_waitingSince ??= FindWaitingSince()),
+            _ => false,
+        };
     }
+
+    /// <summary>Gets the index of the evaluation whose work the blocked ones continue.</summary>
+    private ulong FindWaitingSince() => run.State.EvalsOfJob(job.Namespace, job.ID)
+        .Where(eval => eval.TriggeredBy is not (EvalTrigger.QueuedAllocs or EvalTrigger.DeploymentWatcher))
+        .Select(eval => eval.ModifyIndex)
+        .DefaultIfEmpty()
+        .Max();
 
     private bool NeedsReplacement(Allocation alloc) =>
         alloc.Job is not { } old || SpecChanges.NeedReplacement(old, job, group.Name, run.Inputs.Version);
