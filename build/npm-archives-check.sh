@@ -29,7 +29,7 @@ use_npm() {
     npm_version=$1 path=$scratch/npm-$1/node_modules/.bin
     npm install --prefix "$scratch/npm-$1" --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "npm@$1" >/dev/null
     ln -s "$(node --print process.execPath)" "$path/node"
-    for tool in sh env mkdir cp git; do
+    for tool in sh env find cp git; do
         ln -s "$(command -v "$tool")" "$path"
     done
 }
