@@ -2,21 +2,17 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Scheduling;
 
-/// <summary>Schedules a group of a system or sysbatch job.</summary>
+/// <summary>Decides which allocations a group of a system or sysbatch job keeps, stops, updates and needs.</summary>
 /// <remarks><paramref name="staggered"/>: paces the update of all groups, or is null if a deployment does that.</remarks>
 internal sealed class SystemGroup(
     EvaluationRun run, Job job, TaskGroup group, GroupPlacer placer, DeploymentPlan deployments, StaggeredUpdate? staggered)
 {
     private readonly int _slots = SystemSlots.CountOf(job, group);
     private readonly List<Allocation> _inPlace = [];
-    private readonly List<Request> _requested = [];
+    private readonly SystemPlacements _placements = new(run, job, group, placer, deployments);
     private readonly List<(PlacementNode Node, Allocation Previous)> _awaitingCanaries = [];
-    private int _canaries;
-    private readonly List<AllocMetric> _filtered = [];
     private long? _rollingLeft;
     private ulong? _waitingSince;
-    private int _placed;
-    private int _withoutRoom;
     private int _ended;
     private int _disconnected;
 
@@ -29,9 +25,9 @@ internal sealed class SystemGroup(
     private long Total { get; set; }
 
     /// <summary>Gets whether the group does not change, except for allocations that leave their node.</summary>
-    internal bool IsSettled => _inPlace.Count == 0 && _requested.Count == _withoutRoom && _awaitingCanaries.Count == 0;
+    internal bool IsSettled => _inPlace.Count == 0 && _placements.ChangesNothing && _awaitingCanaries.Count == 0;
 
-    internal bool IsPlacing => _requested.Count > 0;
+    internal bool IsPlacing => _placements.HasRequests;
 
     private bool IsSysbatch => job.Type == JobType.Sysbatch;
 
@@ -39,7 +35,7 @@ internal sealed class SystemGroup(
 
     internal void Reconcile()
     {
-        var byPosition = new Allocation[]?[run.Context.Count];
+        var byPosition = new List<Allocation>?[run.Context.Count];
         List<Allocation> onOtherNodes = [];
         List<Allocation> surplus = [];
         foreach (var alloc in run.Allocs.Where(alloc => alloc.TaskGroup == group.Name))
@@ -50,7 +46,7 @@ internal sealed class SystemGroup(
             }
             else if (run.Context.Candidate(alloc.NodeID) is { } node)
             {
-                byPosition[node.Position] = [.. byPosition[node.Position] ?? [], alloc];
+                (byPosition[node.Position] ??= []).Add(alloc);
             }
             else
             {
@@ -89,20 +85,11 @@ internal sealed class SystemGroup(
             InPlaceUpdate.Apply(run, alloc, deployments);
         }
 
-        for (var i = 0; i < _requested.Count; i++)
-        {
-            var request = _requested[i];
-            while (request.Count > 0 && TryPlaceOne(request, isCanary: i < _canaries))
-            {
-                request = request with { Slot = request.Slot + 1, Count = request.Count - 1 };
-            }
-        }
-
+        _placements.Place();
         // Nomad: this is reported only if no node matches. There is then no blocked evaluation.
-        if (_filtered.Count > 0 && Total == 0)
+        if (Total == 0)
         {
-            run.Failures[group.Name] = MetricsBuilder.Merge(_filtered);
-            run.ChangesOf(group.Name);
+            _placements.ReportFilteredNodes();
         }
     }
 
@@ -113,7 +100,7 @@ internal sealed class SystemGroup(
     internal long CountNodes()
     {
         var staying = run.Allocs.Count(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal && !run.Plan.Ends(alloc.ID));
-        return staying - _disconnected + _placed + _ended;
+        return staying - _disconnected + _placements.Placed + _ended;
     }
 
     /// <summary>Nomad: a job without any candidate has no deployment until its first node joins.</summary>
@@ -142,17 +129,16 @@ internal sealed class SystemGroup(
             && !alloc.IsTerminal
             && alloc.DeploymentStatus is { Canary: true }
             && alloc.DeploymentID == deployments.CurrentId);
-        _canaries = deployments.IsHalted ? 0 : (int)Math.Clamp(Math.Min(desired - placed, RollingLimit()), 0, _awaitingCanaries.Count);
-        _requested.InsertRange(
-            0, _awaitingCanaries.Take(_canaries).Select(one => Request.After(one.Previous, one.Node, replaces: true)));
+        var canaries = deployments.IsHalted ? 0 : (int)Math.Clamp(Math.Min(desired - placed, RollingLimit()), 0, _awaitingCanaries.Count);
+        _placements.AddCanaries(_awaitingCanaries.Take(canaries));
         Changes.DestructiveUpdate += _awaitingCanaries.Count;
-        Changes.Canary += _canaries;
+        Changes.Canary += canaries;
         return desired;
     }
 
     private bool IsRolledOut() =>
-        _inPlace.Count > 0 || _requested.Exists(wanted => wanted.Replaces)
-        || (_requested.Count > 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && AllocClassifier.IsCurrent(alloc, job)));
+        _inPlace.Count > 0 || _placements.HasReplacements
+        || (IsPlacing && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && AllocClassifier.IsCurrent(alloc, job)));
 
     /// <summary>
     /// Handles the allocations on a node that is not a candidate. They stay, unless they should stop or the job no longer includes the
@@ -268,10 +254,10 @@ internal sealed class SystemGroup(
         Changes.Stop++;
     }
 
-    private void CheckNode(PlacementNode node, Allocation[] allocs)
+    private void CheckNode(PlacementNode node, List<Allocation> allocs)
     {
         // Nearly every node of a system job takes this path, in each evaluation.
-        if (_slots == 1 && allocs.Length > 0)
+        if (_slots == 1 && allocs.Count > 0)
         {
             CheckSlot(node, allocs);
             return;
@@ -280,23 +266,23 @@ internal sealed class SystemGroup(
         var next = 0;
         foreach (var slot in allocs.GroupBy(SystemSlots.Of).OrderBy(slot => slot.Key))
         {
-            RequestPlacement(new Request(node, next, Count: slot.Key - next));
+            RequestPlacement(new SlotRequest(node, next, Count: slot.Key - next));
             CheckSlot(node, [.. slot]);
             next = slot.Key + 1;
         }
 
-        RequestPlacement(new Request(node, next, Count: _slots - next));
+        RequestPlacement(new SlotRequest(node, next, Count: _slots - next));
     }
 
-    private void CheckSlot(PlacementNode node, Allocation[] allocs)
+    private void CheckSlot(PlacementNode node, List<Allocation> allocs)
     {
-        var marked = Array.FindAll(allocs, alloc => alloc is { IsTerminal: false, IsMigrating: true });
+        var marked = allocs.FindAll(alloc => alloc is { IsTerminal: false, IsMigrating: true });
         foreach (var alloc in marked)
         {
             Migrate(alloc);
         }
 
-        if (Array.Find(allocs, alloc => !alloc.IsTerminal && !alloc.IsMigrating) is { } live)
+        if (allocs.Find(alloc => !alloc.IsTerminal && !alloc.IsMigrating) is { } live)
         {
             Keep(node, live);
             return;
@@ -304,7 +290,7 @@ internal sealed class SystemGroup(
 
         // Nomad: the evaluation that stops an allocation does not replace it. The next one does. A drain that is cancelled
         // marks its allocations after the evaluation of the cancellation, so no next one would follow.
-        if (marked.Length > 0 && (IsSysbatch || run.Eval.TriggeredBy != EvalTrigger.NodeDrain))
+        if (marked.Count > 0 && (IsSysbatch || run.Eval.TriggeredBy != EvalTrigger.NodeDrain))
         {
             return;
         }
@@ -312,7 +298,7 @@ internal sealed class SystemGroup(
         var last = allocs.MaxBy(alloc => alloc.CreateIndex)!;
         if (!IsDone(last))
         {
-            RequestPlacement(Request.After(last, node, replaces: false));
+            RequestPlacement(SlotRequest.After(last, node, replaces: false));
         }
         else if (AllocClassifier.IsCurrent(last, job))
         {
@@ -322,7 +308,7 @@ internal sealed class SystemGroup(
         else if (NeedsReplacement(last))
         {
             Changes.DestructiveUpdate++;
-            RequestPlacement(Request.After(last, node, replaces: true));
+            RequestPlacement(SlotRequest.After(last, node, replaces: true));
         }
         else
         {
@@ -331,21 +317,12 @@ internal sealed class SystemGroup(
         }
     }
 
-    private void RequestPlacement(Request request)
+    private void RequestPlacement(SlotRequest request)
     {
-        if (request.Count == 0)
+        if (request.Count > 0 && _placements.TryAdd(request))
         {
-            return;
+            Total += request.Count;
         }
-
-        if (placer.Filter(request.Node, request.Count) is { } filtered)
-        {
-            _filtered.Add(filtered);
-            return;
-        }
-
-        _requested.Add(request);
-        Total += request.Count;
     }
 
     private bool IsDone(Allocation last)
@@ -425,7 +402,7 @@ internal sealed class SystemGroup(
         else
         {
             _rollingLeft--;
-            _requested.Add(Request.After(alloc, node, replaces: true));
+            _placements.AddReplacement(node, alloc);
             Changes.DestructiveUpdate++;
         }
     }
@@ -439,54 +416,4 @@ internal sealed class SystemGroup(
                 && alloc.DeploymentID == deployments.CurrentId
                 && alloc.DeploymentStatus?.Healthy is null)
         : long.MaxValue;
-
-    /// <summary>Fills the first slot of a request. If that fails, all its slots fail.</summary>
-    private bool TryPlaceOne(Request request, bool isCanary)
-    {
-        run.Inputs.Cancellation.ThrowIfCancellationRequested();
-        var (node, slot, count, previous, replaces) = request;
-        if (replaces)
-        {
-            // Nomad: it stops even if the new version has no room, unlike the allocation of a service.
-            run.Stop(previous!, Descriptions.AllocUpdating);
-        }
-
-        var selection = placer.SelectOn(node);
-        if (selection.Node is null)
-        {
-            _withoutRoom += replaces ? 0 : 1;
-            if (selection.Metrics.NodesExhausted > 0)
-            {
-                Fail(node, selection.Metrics, count);
-                Changes.Place += IsSysbatch && !replaces ? count : 0;
-            }
-
-            return false;
-        }
-
-        var placement = new PlacementRequest(NameIndex.Name(job.ID, group.Name, slot), group) { IsCanary = isCanary, Previous = previous };
-        var alloc = AllocationMaker.Make(run, placement, placer.Resources, selection);
-        run.Place(alloc, node, previous);
-        deployments.Count(alloc);
-        // Nomad: a replacement in a sysbatch job counts only as an update.
-        Changes.Place += IsSysbatch && replaces ? 0 : 1;
-        _placed++;
-        return true;
-    }
-
-    private void Fail(PlacementNode node, AllocMetric metrics, int count)
-    {
-        run.Failures[group.Name] = run.Failures.TryGetValue(group.Name, out var known)
-            ? MetricsBuilder.Coalesce(known, group, count)
-            : MetricsBuilder.Coalesce(metrics with { NodePool = job.NodePool }, group, count - 1);
-        run.Queued[group.Name] += count;
-        run.FirstFullNode ??= node.Node.ID;
-    }
-
-    /// <summary>Consecutive slots of a node to fill. They are one request, so that a count that does not fit needs no memory.</summary>
-    private readonly record struct Request(PlacementNode Node, int Slot, int Count, Allocation? Previous = null, bool Replaces = false)
-    {
-        public static Request After(Allocation previous, PlacementNode node, bool replaces) =>
-            new(node, SystemSlots.Of(previous), Count: 1, previous, replaces);
-    }
 }
