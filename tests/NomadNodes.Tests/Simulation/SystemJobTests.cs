@@ -1,6 +1,7 @@
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Settings;
+using NomadNodes.Simulation;
 using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
@@ -45,8 +46,10 @@ public sealed class SystemJobTests
         Assert.Equal(("run", "failed"), cluster.AllocState());
     }
 
-    [Fact]
-    public async Task BlockedEvaluation_ReplacesTheFailedAllocation_ForWhichItHasWaited()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task BlockedEvaluation_ReplacesTheFailedAllocation_ForWhichItHasWaited(bool collectsGarbage)
     {
         var large = """ "Resources": {"MemoryMB": 5000} """;
         await using var cluster = await LiveCluster.StartAsync(nodes: 1);
@@ -58,6 +61,11 @@ public sealed class SystemJobTests
         await cluster.Bench.Get<JobActions>().EvaluateAsync("default", "web", forceReschedule: false);
         await cluster.AdvanceAsync(10);
         Assert.Equal("other", Assert.Single(cluster.Live).JobID);
+        if (collectsGarbage)
+        {
+            await cluster.Bench.Get<GarbageWriteService>().CollectAsync(GarbageThresholds.Forced);
+            Assert.Equal(EvalStatus.Blocked, Assert.Single(cluster.Evals, eval => eval.JobID == "web").Status);
+        }
 
         await cluster.Bench.Get<JobWriteService>().DeregisterAsync("default", "other", purge: false);
         await cluster.AdvanceAsync(10);
