@@ -16,11 +16,12 @@ internal sealed class LoopWarnings(
     public const int ReadLimit = 200;
     public const int RetryLimit = 50;
 
-    private static readonly LoopRule Reads = new(ReadLimit, TimeSpan.FromMilliseconds(3));
-    private static readonly LoopRule Retries = Reads with { Repeats = RetryLimit };
+    // A correct client can read the same node pool for each node of a page, and then ask for the next page.
+    private static readonly LoopRule Reads = new(ReadLimit, TimeSpan.FromMilliseconds(3)) { EndsWithNewRequest = true };
+    private static readonly LoopRule Retries = new(RetryLimit, Reads.ShortestPause);
 
     // A client that asks to block and never does is not a poller. So its loop can be as slow as a script that starts curl for each turn.
-    private static readonly LoopRule Watches = Reads with { ShortestPause = TimeSpan.FromMilliseconds(50) };
+    private static readonly LoopRule Watches = new(ReadLimit, TimeSpan.FromMilliseconds(50));
 
     // A shorter sleep is a mistake of units, such as time.Sleep(1000) in Go.
     private static readonly TimeSpan ShortestSleep = TimeSpan.FromMilliseconds(1);

@@ -8,6 +8,7 @@ internal sealed class RepeatCounter
 {
     private readonly Bucket?[] _buckets = new Bucket?[64];
     private volatile int _progress;
+    private volatile int _newRequests;
 
     /// <summary>Notes a request that is not a repetition.</summary>
     public void NoteProgress() => Interlocked.Increment(ref _progress);
@@ -36,9 +37,16 @@ internal sealed class RepeatCounter
     {
         var (last, progress) = (run.Last, run.Progress);
         var pause = countsRealTime ? request.Begun.Since(last.Ended) : request.Begun.Cluster - last.Ended.Cluster;
+        var isNew = last.Hash != request.Hash || last.State != request.State;
+        var newRequests = isNew ? Interlocked.Increment(ref _newRequests) : _newRequests;
+        if (rule.EndsWithNewRequest && run.NewRequests != newRequests)
+        {
+            run.Repeats = 0;
+        }
+
         var reported = 0;
         // Requests that overlap come from several clients or workers, each of which may pause.
-        if (last.Hash != request.Hash || last.State != request.State || request.Begun.Real < last.Ended.Real || pause >= rule.FullPause)
+        if (isNew || request.Begun.Real < last.Ended.Real || pause >= rule.FullPause)
         {
             run = default;
             NoteProgress();
@@ -60,7 +68,7 @@ internal sealed class RepeatCounter
             }
         }
 
-        (run.Last, run.Progress) = (request, _progress);
+        (run.Last, run.Progress, run.NewRequests) = (request, _progress, newRequests);
         return reported;
     }
 
@@ -68,6 +76,7 @@ internal sealed class RepeatCounter
     {
         public EndedRequest Last;
         public int Progress;
+        public int NewRequests;
         public int Repeats;
         public bool IsReported;
     }
@@ -109,6 +118,9 @@ internal sealed record LoopRule(int Repeats, TimeSpan ShortestPause)
     /// busy machine also interrupts a loop.
     /// </summary>
     public TimeSpan FullPause => 10 * ShortestPause;
+
+    /// <summary>Gets whether the count begins again when another request is sent for the first time in this state.</summary>
+    public bool EndsWithNewRequest { get; init; }
 }
 
 /// <param name="Hash">It is equal for requests that are the same and have the same outcome.</param>

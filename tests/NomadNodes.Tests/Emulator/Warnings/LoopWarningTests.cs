@@ -251,6 +251,37 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     [Fact]
+    public async Task SameReadForEachObjectOfEachPage_IsNoLoop_InEachRound()
+    {
+        for (var round = 0; round < 2; round++)
+        {
+            await RepeatForEachPageAsync("/v1/node/pool/default");
+            await AdvanceAsync("1s");
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Fact]
+    public async Task SamePagesWithoutAPause_AreABusyLoop()
+    {
+        await RepeatForEachPageAsync("/v1/node/pool/default");
+        await RepeatForEachPageAsync("/v1/node/pool/default");
+
+        await SingleAsync("busy-loop");
+    }
+
+    [Theory]
+    [InlineData("/v1/nodes?index=0&wait=60s", "busy-loop")]
+    [InlineData("/v1/node/pool/missing", "retry-without-pause")]
+    public async Task LoopOfWatchesOrRetries_IsFound_BesideNewRequests(string target, string kind)
+    {
+        await RepeatForEachPageAsync(target);
+
+        await SingleAsync(kind);
+    }
+
+    [Fact]
     public async Task CallsOfTheFixture_AreNoLoop()
     {
         Server.Client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
@@ -327,6 +358,18 @@ public sealed class LoopWarningTests : WarningTest
         for (var i = 0; i < times; i++)
         {
             await Server.SendAsync("GET", target);
+        }
+    }
+
+    // The repetitions of one page stay below both limits, and those of all pages exceed them.
+    private async Task RepeatForEachPageAsync(string target)
+    {
+        // At the real time zero, the counter cannot tell a used entry from a free one.
+        await PauseAsync(TimeSpan.FromMicroseconds(1));
+        for (var page = 0; page < 6; page++)
+        {
+            await RepeatAsync(1, $"/v1/nodes?prefix={page:x2}");
+            await RepeatAsync(RetryLimit - 1, target);
         }
     }
 
