@@ -130,14 +130,14 @@ public sealed class JobValidationTests
             SentJobs.OfTask(
                 "\"Vault\":{},\"Schedule\":{\"Cron\":{}},\"Resources\":{\"NUMA\":{\"Affinity\":\"require\"},\"MemoryMaxMB\":-1}"));
 
-        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures, oversubscribes: true));
+        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
         Assert.Equal(
             [
                 "Vault \"default\" not enabled but used in the job",
                 "task schedules requires Nomad Enterprise",
                 "numa scheduling requires Nomad Enterprise",
             ],
-            JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, HasVault: false, () => false), oversubscribes: true));
+            JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, HasVault: false, () => false)));
     }
 
     [Theory]

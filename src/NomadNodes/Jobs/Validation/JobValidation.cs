@@ -10,8 +10,7 @@ internal static class JobValidation
 
     /// <param name="job">Canonical.</param>
     /// <param name="capabilities">The features of the cluster that jobs can use.</param>
-    /// <param name="oversubscribes">Whether tasks can use more memory than they reserve.</param>
-    public static ValidationErrors Validate(Job job, ServerCapabilities capabilities, bool oversubscribes = false)
+    public static ValidationErrors Validate(Job job, ServerCapabilities capabilities)
     {
         var errors = new ValidationErrors();
         ConnectValidation.Add(errors, job);
@@ -19,7 +18,7 @@ internal static class JobValidation
         PlacementValidation.AddConstraints(errors, job.Constraints);
         PlacementValidation.AddAffinities(errors, job.Affinities, job.Type);
         PlacementValidation.AddSpreads(errors, job.Spreads, job.Type);
-        AddGroups(errors, job, oversubscribes);
+        AddGroups(errors, job);
         LaunchValidation.AddPeriodic(errors, job);
         LaunchValidation.AddParameterized(errors, job);
         AddServerRules(errors, job, capabilities);
@@ -39,7 +38,7 @@ internal static class JobValidation
         errors.AddIf(job.TaskGroups is null, JobStructure.MissingGroups);
     }
 
-    private static void AddGroups(ValidationErrors errors, Job job, bool oversubscribes)
+    private static void AddGroups(ValidationErrors errors, Job job)
     {
         var groups = job.TaskGroups ?? [];
         var names = new UniqueNames();
@@ -58,7 +57,7 @@ internal static class JobValidation
 
         foreach (var group in groups.Select(group => ClutterSizes.ForValidation(job, group)))
         {
-            errors.AddFrame($"Task group {group.Name} validation failed", TaskGroupValidation.Validate(group, job.Type, oversubscribes));
+            errors.AddFrame($"Task group {group.Name} validation failed", TaskGroupValidation.Validate(group, job.Type));
         }
     }
 

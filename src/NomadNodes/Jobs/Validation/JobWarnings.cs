@@ -15,10 +15,6 @@ internal static class JobWarnings
     private const string MbitsAreOld = "mbits has been deprecated as of Nomad 0.12.0. Please remove mbits from the network block";
     private const string PeriodicSpecIsOld = "cron is deprecated and may be removed in a future release. Use crons instead";
 
-    /// <summary>Whether tasks of the job can use more memory than they reserve.</summary>
-    public static bool Oversubscribes(WriteTransaction write, Job job) =>
-        SchedulerConfiguration.Of(write.Scheduling).Within(write.NodePools.Find(new TextKey(job.NodePool))).MemoryOversubscription;
-
     /// <summary>Returns all warnings as one text; empty if there are none.</summary>
     /// <param name="submissionWarning">The warning about the source text of the job, or null.</param>
     public static string Of(WriteTransaction write, Job job, ApiVersion version, string? submissionWarning = null)
@@ -39,9 +35,12 @@ internal static class JobWarnings
 
         if (!Oversubscribes(write, job))
         {
-            warnings.AddRange(groups.SelectMany(group => (group.Tasks ?? []).Where(task => task.Resources?.MemoryMaxMB > 0).Select(task =>
-                $"Memory oversubscription is not enabled; Task \"{group.Name}.{task.Name}\" memory_max value will be ignored. "
-                + "Update the Scheduler Configuration to allow oversubscription.")));
+            warnings.AddRange(
+                from taskGroup in groups
+                from task in taskGroup.Tasks ?? []
+                where task.Resources is { MemoryMaxMB: not 0 }
+                select $"Memory oversubscription is not enabled; Task \"{taskGroup.Name}.{task.Name}\" memory_max value will be ignored. "
+                    + "Update the Scheduler Configuration to allow oversubscription.");
         }
 
         if (submissionWarning is not null)
@@ -53,6 +52,10 @@ internal static class JobWarnings
             ? ""
             : $"{warnings.Count} warning{(warnings.Count == 1 ? "" : "s")}:\n\n* {string.Join("\n* ", warnings)}";
     }
+
+    /// <summary>Whether tasks of the job can use more memory than they reserve.</summary>
+    private static bool Oversubscribes(WriteTransaction write, Job job) =>
+        SchedulerConfiguration.Of(write.Scheduling).Within(write.NodePools.Find(new TextKey(job.NodePool))).MemoryOversubscription;
 
     public static string OfLargeSource(ulong bytes, ulong maxBytes) =>
         $"job source size of {GoByteSize.Format(bytes)} exceeds maximum of {GoByteSize.Format(maxBytes)} and will be discarded";

@@ -11,7 +11,7 @@ internal static class ResourceValidation
     // With oversubscription: as much as the node has.
     private const long NoLimit = -1;
 
-    public static ValidationErrors Validate(Resources resources, bool oversubscribes)
+    public static ValidationErrors Validate(Resources resources)
     {
         var errors = new ValidationErrors();
         errors.AddIf(resources.Cores < 0, $"cores value ({resources.Cores}) cannot be negative");
@@ -34,9 +34,7 @@ internal static class ResourceValidation
         }
 
         errors.AddIf(
-            resources.MemoryMaxMB != 0
-                && resources.MemoryMaxMB < resources.MemoryMB
-                && !(oversubscribes && resources.MemoryMaxMB == NoLimit),
+            resources.MemoryMaxMB is not (0 or NoLimit) && resources.MemoryMaxMB < resources.MemoryMB,
             $"MemoryMaxMB value ({resources.MemoryMaxMB}) should be larger than MemoryMB value ({resources.MemoryMB})");
         errors.AddIf(
             resources.SecretsMB > resources.MemoryMB,

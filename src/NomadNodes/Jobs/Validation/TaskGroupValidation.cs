@@ -10,8 +10,7 @@ internal static class TaskGroupValidation
 
     /// <param name="group">Canonical.</param>
     /// <param name="type">The job's.</param>
-    /// <param name="oversubscribes">Whether tasks can use more memory than they reserve.</param>
-    public static ValidationErrors Validate(TaskGroup group, string type, bool oversubscribes)
+    public static ValidationErrors Validate(TaskGroup group, string type)
     {
         var errors = new ValidationErrors();
         errors.AddIf(group.Name.Length == 0, "Missing task group name");
@@ -37,7 +36,7 @@ internal static class TaskGroupValidation
         errors.AddFrame("Task group scaling policy validation failed", ScalingValidation.Validate(group));
         foreach (var task in group.Tasks ?? [])
         {
-            errors.AddFrame($"Task {task.Name} validation failed", TaskValidation.Validate(task, group, type, oversubscribes));
+            errors.AddFrame($"Task {task.Name} validation failed", TaskValidation.Validate(task, group, type));
         }
 
         return errors;

@@ -8,8 +8,7 @@ internal static class TaskValidation
     /// <param name="task">Canonical.</param>
     /// <param name="group">Its group.</param>
     /// <param name="type">The job's.</param>
-    /// <param name="oversubscribes">Whether tasks can use more memory than they reserve.</param>
-    public static ValidationErrors Validate(JobTask task, TaskGroup group, string type, bool oversubscribes)
+    public static ValidationErrors Validate(JobTask task, TaskGroup group, string type)
     {
         var errors = new ValidationErrors();
         errors.AddIf(task.Name.Length == 0, "Missing task name");
@@ -17,7 +16,7 @@ internal static class TaskValidation
         errors.AddIf(task.Name.AsSpan().ContainsAny('/', '\\'), "Task name cannot include slashes");
         errors.AddIf(task.Driver.Length == 0, "Missing task driver");
         AddTimes(errors, task, group);
-        errors.AddBareFrame(ResourceValidation.Validate(task.Resources!, oversubscribes));
+        errors.AddBareFrame(ResourceValidation.Validate(task.Resources!));
         errors.AddBareFrame(ResourceValidation.Validate(task.LogConfig!, group.EphemeralDisk!));
         PlacementValidation.AddConstraints(errors, task.Constraints, isOfTask: true);
         PlacementValidation.AddAffinities(errors, task.Affinities, type);
