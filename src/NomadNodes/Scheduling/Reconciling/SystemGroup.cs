@@ -17,7 +17,7 @@ internal sealed class SystemGroup(
     private int _disconnected;
 
     /// <summary>Counts are reported only for groups with changes.</summary>
-    private ChangeCounts Changes => run.ChangesOf(group.Name);
+    private ChangeCounts Changes => field ??= run.ChangesOf(group.Name);
 
     internal string Name => group.Name;
 
@@ -46,7 +46,7 @@ internal sealed class SystemGroup(
             }
             else if (run.Context.Candidate(alloc.NodeID) is { } node)
             {
-                (byPosition[node.Position] ??= []).Add(alloc);
+                (byPosition[node.Position] ??= new(capacity: 1)).Add(alloc);
             }
             else
             {
@@ -276,13 +276,27 @@ internal sealed class SystemGroup(
 
     private void CheckSlot(PlacementNode node, List<Allocation> allocs)
     {
-        var marked = allocs.FindAll(alloc => alloc is { IsTerminal: false, IsMigrating: true });
-        foreach (var alloc in marked)
+        Allocation? live = null;
+        var hasMigrated = false;
+        foreach (var alloc in allocs)
         {
-            Migrate(alloc);
+            if (alloc.IsTerminal)
+            {
+                continue;
+            }
+
+            if (alloc.IsMigrating)
+            {
+                Migrate(alloc);
+                hasMigrated = true;
+            }
+            else
+            {
+                live ??= alloc;
+            }
         }
 
-        if (allocs.Find(alloc => !alloc.IsTerminal && !alloc.IsMigrating) is { } live)
+        if (live is not null)
         {
             Keep(node, live);
             return;
@@ -290,7 +304,7 @@ internal sealed class SystemGroup(
 
         // Nomad: the evaluation that stops an allocation does not replace it. The next one does. A drain that is cancelled
         // marks its allocations after the evaluation of the cancellation, so no next one would follow.
-        if (marked.Count > 0 && (IsSysbatch || run.Eval.TriggeredBy != EvalTrigger.NodeDrain))
+        if (hasMigrated && (IsSysbatch || run.Eval.TriggeredBy != EvalTrigger.NodeDrain))
         {
             return;
         }
