@@ -87,13 +87,14 @@ internal sealed class RepeatCounter
 
         public Lock Lock { get; } = new();
 
-        /// <summary>Gets the run of a request, or else the one that was not used for the longest time.</summary>
+        /// <summary>Gets the run of a request, or else a free one, or else the one that was not used for the longest time.</summary>
         public ref Run RunOf(int hash)
         {
             ref var oldest = ref _runs[0];
             foreach (ref var run in _runs.AsSpan())
             {
-                if (run.Last.Hash == hash)
+                // Entries are filled in order and never freed, so no match follows a free one.
+                if (run.Last.Hash == hash || run.Last == default)
                 {
                     return ref run;
                 }

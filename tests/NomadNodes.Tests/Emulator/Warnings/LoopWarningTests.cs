@@ -364,8 +364,6 @@ public sealed class LoopWarningTests : WarningTest
     // The repetitions of one page stay below both limits, and those of all pages exceed them.
     private async Task RepeatForEachPageAsync(string target)
     {
-        // At the real time zero, the counter cannot tell a used entry from a free one.
-        await PauseAsync(TimeSpan.FromMicroseconds(1));
         for (var page = 0; page < 6; page++)
         {
             await RepeatAsync(1, $"/v1/nodes?prefix={page:x2}");
