@@ -38,10 +38,12 @@ internal static class WarningDocs
             * Each millisecond that passes on a manual clock is also a pause, unless it passes in a step that the repeated requests have
               caused.
             * After a step with `AllTimersFollow`, real time does not count as a pause before a retry.
-            * Requests are not a loop if they overlap, if your service sends other, new requests between them, or if the cluster changes
-              between them.
+            * Requests are not a loop if they overlap, or if the cluster changes between them.
             * In two cases, a change of the cluster does not interrupt a loop. The first is a change during a step that the repeated
               requests have caused. The second is a read that asks to block, but sends an index below the index of its response.
+            * A repetition does not count if another request came in between, unless that one is also repeated without a pause.
+            * The count of a read that does not ask to block starts again at each new read, such as that of the next page. A read is new
+              if your service has not sent it since the last change of the cluster, sleep, or advance of a manual clock.
 
             **Rules of `ignored-member` and `ignored-parameter`**
 
