@@ -129,6 +129,10 @@ internal static class Disconnection
 /// </summary>
 internal static class Reconnection
 {
+    internal static bool IsReturning(EvaluationRun run, Allocation alloc) =>
+        (alloc.IsBack || alloc.ClientStatus == AllocClientStatus.Unknown)
+        && run.FindNode(alloc.NodeID) is { Status: NodeStatus.Initializing or NodeStatus.Ready };
+
     internal static List<(Allocation Alloc, string Description)> ToStop(TaskGroup group, IReadOnlyList<Allocation> remaining)
     {
         var losers = new List<(Allocation, string)>();

@@ -1,0 +1,101 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Scheduling;
+
+/// <summary>
+/// Handles the allocations of a system or sysbatch group on nodes that are not candidates. They stay, unless they should stop or the job
+/// excludes their node.
+/// </summary>
+internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup group, SystemChanges changes)
+{
+    /// <summary>Gets the number of allocations that become unknown.</summary>
+    internal int Disconnected { get; private set; }
+
+    internal void Check(IEnumerable<Allocation> allocs, Node? node)
+    {
+        foreach (var alloc in allocs)
+        {
+            if (alloc.IsClientTerminal || alloc.StaysUnknown)
+            {
+                continue;
+            }
+
+            if (AllocClassifier.IsGone(node))
+            {
+                CheckUnavailableNode(alloc, node);
+            }
+            else if (alloc.IsServerTerminal)
+            {
+                continue;
+            }
+            else if (node.Status == NodeStatus.Disconnected && !alloc.IsMigrating)
+            {
+                Disconnect(alloc);
+            }
+            else if (alloc.ClientStatus == AllocClientStatus.Unknown && alloc.IsUnknownForTooLong(group, run.Now))
+            {
+                run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+            }
+            else if (alloc.IsMigrating)
+            {
+                changes.Migrate(alloc);
+            }
+            else if (!job.Reaches(node) || !AllocClassifier.IsCurrent(alloc, job))
+            {
+                // Nomad: an allocation of an older version must stop if the new version cannot run on the node.
+                changes.Stop(alloc);
+            }
+            else
+            {
+                changes.Ignore();
+            }
+        }
+    }
+
+    private void CheckUnavailableNode(Allocation alloc, Node? node)
+    {
+        var stillMayReturn = node is not null
+            && !group.ReplacesDisconnected
+            && alloc.ClientStatus == AllocClientStatus.Unknown
+            && !alloc.IsUnknownForTooLong(group, run.Now);
+        if (!stillMayReturn)
+        {
+            run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+        }
+    }
+
+    private void Disconnect(Allocation alloc)
+    {
+        if (alloc.ClientStatus == AllocClientStatus.Unknown && (group.LostAfter == 0 || !alloc.IsUnknownForTooLong(group, run.Now)))
+        {
+            changes.Counts.Ignore++;
+            return;
+        }
+
+        // Nomad: an allocation that has not started waits for its node.
+        if (alloc.ClientStatus == AllocClientStatus.Pending)
+        {
+            changes.Ignore();
+            return;
+        }
+
+        if (alloc.ClientStatus != AllocClientStatus.Running)
+        {
+            run.Stop(alloc, Descriptions.AllocLost, UpdateReason.Lost);
+            return;
+        }
+
+        // Nomad: the allocation becomes unknown even without a disconnect block. There is then no follow-up evaluation.
+        var followUp = "";
+        if (group.LostAfter > 0)
+        {
+            var due = run.Now.AddNanoseconds(group.LostAfter);
+            followUp =
+                run.FollowUps!.Add(EvalTrigger.MaxDisconnectTimeout, Descriptions.EvalDisconnectTimeout, [(alloc.ID, due)])[alloc.ID];
+        }
+
+        run.Plan.Update(Disconnections.Unknown(run, alloc, followUp), UpdateReason.Unknown);
+        changes.Counts.Disconnect++;
+        Disconnected++;
+    }
+}
