@@ -17,10 +17,22 @@ internal static class Watching
     /// <param name="cancellationToken">A token that cancels the wait.</param>
     /// <param name="about">The ID of the job or node that is waited for, or null.</param>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
-    public static async Task<T?> WaitAsync<T>(
+    public static Task<T?> WaitAsync<T>(
         this ServerLink link,
         string path,
         Func<T?, bool> condition,
+        string what,
+        TimeSpan? timeout,
+        CancellationToken cancellationToken,
+        string? about = null)
+        where T : class =>
+        link.WaitAsync<T>(path, (value, _) => Task.FromResult(condition(value)), what, timeout, cancellationToken, about);
+
+    /// <summary>Reads a path until a condition is met that can also read other paths.</summary>
+    public static async Task<T?> WaitAsync<T>(
+        this ServerLink link,
+        string path,
+        Func<T?, CancellationToken, Task<bool>> condition,
         string what,
         TimeSpan? timeout,
         CancellationToken cancellationToken,
@@ -39,7 +51,7 @@ internal static class Watching
             {
                 seen = await ReadAfterAsync(link, path, seen, either.Token);
                 value = seen.IsMissing ? null : seen.Checked().Read<T>();
-                if (condition(value))
+                if (await condition(value, either.Token))
                 {
                     return value;
                 }

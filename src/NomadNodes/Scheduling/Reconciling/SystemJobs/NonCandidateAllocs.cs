@@ -40,9 +40,9 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
             {
                 changes.Migrate(alloc);
             }
-            else if (!job.Reaches(node) || !AllocClassifier.IsCurrent(alloc, job))
+            else if (node.DrainStrategy is null && (!job.Reaches(node) || !AllocClassifier.IsCurrent(alloc, job)))
             {
-                // Nomad: an allocation of an older version must stop if the new version cannot run on the node.
+                // Nomad: an allocation of an older version must stop if the new version cannot run on the node, except in a drain.
                 changes.Stop(alloc);
             }
             else

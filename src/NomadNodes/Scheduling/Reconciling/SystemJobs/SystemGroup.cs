@@ -99,9 +99,17 @@ internal sealed class SystemGroup(
         return staying - NonCandidates.Disconnected + _placements.Placed + _ended;
     }
 
-    /// <summary>Nomad: a job without any candidate has no deployment until its first node joins.</summary>
-    private bool IsNowhere() =>
-        run.Context.Count > 0 && Total == 0 && !run.Allocs.Any(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal);
+    /// <summary>Nomad: a job without any candidate has no deployment until a node joins, unless an older version still runs.</summary>
+    private bool IsNowhere()
+    {
+        if (Total > 0)
+        {
+            return false;
+        }
+
+        var live = run.Allocs.Where(alloc => alloc.TaskGroup == group.Name && !alloc.IsTerminal).ToList();
+        return live.Count == 0 ? run.Context.Count > 0 : !live.Exists(alloc => AllocClassifier.IsCurrent(alloc, job));
+    }
 
     private bool IsRolledOut() =>
         Update.InPlace.Count > 0 || _placements.HasReplacements
