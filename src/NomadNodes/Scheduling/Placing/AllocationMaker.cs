@@ -11,11 +11,12 @@ internal static class AllocationMaker
         var (id, node, victims) = (run.Inputs.NewIdText(), selection.Node!, selection.Eviction?.Victims);
         foreach (var victim in victims ?? [])
         {
-            run.Evict(victim, node, id, request.Group.Name);
+            run.Evict(victim, id, request.Group.Name);
         }
 
         var job = request.OldJob ?? run.Job!;
-        var offer = ResourceOffer.Make(request.Group, resources, node, run.Inputs.Random, run.Context.Configuration.MemoryOversubscription);
+        var configuration = run.ContextOf(request.OldJob).Configuration;
+        var offer = ResourceOffer.Make(request.Group, resources, node, run.Inputs.Random, configuration.MemoryOversubscription);
         return new Allocation
         {
             ID = id,

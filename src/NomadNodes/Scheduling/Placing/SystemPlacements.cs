@@ -91,7 +91,7 @@ internal sealed class SystemPlacements(EvaluationRun run, Job job, TaskGroup gro
             Previous = request.Previous,
         };
         var alloc = AllocationMaker.Make(run, placement, placer.Resources, selection);
-        run.Place(alloc, request.Node, request.Previous);
+        run.Place(alloc, request.Previous);
         deployments.Count(alloc);
         // Nomad: a replacement in a sysbatch job counts only as an update.
         Changes.Place += IsSysbatch && request.Replaces ? 0 : 1;
