@@ -28,6 +28,14 @@ internal static class DeploymentErrors
     public static string GroupNotHealthy(string group, long healthy, long wanted) =>
         $"Task group {GoText.Quote(group)} has {healthy}/{wanted} healthy allocations";
 
+    public static ApiError UnknownAlloc(string id) => new(500, $"unknown alloc {GoText.Quote(id)}");
+
+    public static ApiError ForeignAlloc(string id, string deploymentId) =>
+        new(500, $"alloc {GoText.Quote(id)} is not part of deployment {GoText.Quote(deploymentId)}");
+
+    public static ApiError AllocLookupFailed(string id, string reason) =>
+        new(500, $"alloc {GoText.Quote(id)} lookup failed: {PrefixFailed(reason).Text}");
+
     public static ApiError LookupFailed(string reason) => new(500, "deployment lookup failed: " + PrefixFailed(reason).Text);
 
     public static ApiError PrefixFailed(string reason) => new(500, "index error: " + reason);
