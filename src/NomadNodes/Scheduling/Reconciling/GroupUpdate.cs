@@ -30,7 +30,7 @@ internal sealed class GroupUpdate(
     {
         foreach (var alloc in allocs.Kept)
         {
-            if (AllocClassifier.IsCurrent(alloc, _job))
+            if (AllocClassifier.IsCurrent(alloc, _job) || KeepsOldVersion(alloc))
             {
                 _changes.Ignore++;
             }
@@ -44,17 +44,15 @@ internal sealed class GroupUpdate(
             }
         }
 
-        // A failed allocation cannot be updated in place. If a new version replaces it, the replacement does not wait for the reschedule
-        // delay. Before a promotion, the new version does not replace it.
-        foreach (var alloc in allocs.RescheduleLater.ToList())
+        // If a new version replaces a failed allocation, that does not wait for the reschedule delay, but it does for a promotion.
+        foreach (var alloc in allocs.RescheduleLater)
         {
-            if (AllocClassifier.IsCurrent(alloc, _job) || CanUpdateInPlace(alloc) || deployments.AwaitsPromotion(group.Name))
+            if (AllocClassifier.IsCurrent(alloc, _job) || KeepsOldVersion(alloc) || deployments.AwaitsPromotion(group.Name))
             {
                 _changes.Ignore++;
                 continue;
             }
 
-            allocs.RescheduleLater.Remove(alloc);
             _outdated.Add(alloc);
         }
 
@@ -74,7 +72,8 @@ internal sealed class GroupUpdate(
         var inCanaryPhase = IsInCanaryPhase;
         if (DeploymentPlan.HasRollingUpdate(_job, group) && (isFirstOfVersion || HasOldVersions))
         {
-            deployments.AddGroup(group, group.Count, inCanaryPhase ? group.Update!.Canary : 0);
+            var total = group.Count - allocs.Kept.Concat(allocs.RescheduleLater).Count(KeepsOldVersion);
+            deployments.AddGroup(group, total, inCanaryPhase ? group.Update!.Canary : 0);
         }
 
         var replaced = inCanaryPhase ? 0 : Math.Min(_outdated.Count, Math.Max(0, RollingLimit() - placed));
@@ -85,6 +84,8 @@ internal sealed class GroupUpdate(
 
         foreach (var alloc in _outdated.Take(replaced))
         {
+            // Nomad: a failed allocation whose turn has not come is still rescheduled.
+            allocs.RescheduleLater.Remove(alloc);
             Requests.Add(new PlacementRequest(alloc.Name, group) { Previous = alloc, ReplacesPrevious = true });
         }
 
@@ -92,8 +93,14 @@ internal sealed class GroupUpdate(
         _changes.Ignore += _outdated.Count - replaced;
     }
 
-    private bool CanUpdateInPlace(Allocation alloc) =>
-        alloc.Job is { } old && !SpecChanges.NeedReplacement(old, _job, group.Name, run.Inputs.Version) && mayStay(alloc);
+    private bool CanUpdateInPlace(Allocation alloc) => HasSameTasks(alloc) && mayStay(alloc);
+
+    /// <summary>Nomad: an update and its deployment leave out a failed allocation, unless its tasks have changed.</summary>
+    private bool KeepsOldVersion(Allocation alloc) =>
+        alloc.IsClientTerminal && !AllocClassifier.IsCurrent(alloc, _job) && HasSameTasks(alloc);
+
+    private bool HasSameTasks(Allocation alloc) =>
+        alloc.Job is { } old && !SpecChanges.NeedReplacement(old, _job, group.Name, run.Inputs.Version);
 
     private void RequestCanaries(List<Allocation> placed, NameIndex names)
     {
