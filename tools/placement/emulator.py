@@ -33,12 +33,12 @@ def responds(port: int) -> bool:
 
 
 @contextlib.contextmanager
-def new_emulator(program: str, port: int, version: str) -> Iterator[None]:
+def new_emulator(program: str, port: int, version: str, *settings: str) -> Iterator[None]:
     if responds(port):
         raise RuntimeError(f"Another server has the port {port}. Leave out --port.")
     command = [
         program, f"--Http:Port={port}", "--Seed=empty", "--Data:Directory=", "--Edition=community", f"--NomadVersion={version}",
-        "--Simulation:Mode=manual",
+        "--Simulation:Mode=manual", *settings,
     ]
     with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         try:

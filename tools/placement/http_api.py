@@ -25,10 +25,14 @@ class Api:
     def close(self) -> None:
         self._connection.close()
 
-    def call(self, method: str, path: str, body: Json | None = None) -> Any:
+    def ask(self, method: str, path: str, body: Json | None = None) -> tuple[http.client.HTTPResponse, str]:
+        """Accepts any status."""
         self._connection.request(method, path, None if body is None else json.dumps(body), {"Content-Type": "application/json"})
         response = self._connection.getresponse()
-        text = response.read().decode()
+        return response, response.read().decode()
+
+    def call(self, method: str, path: str, body: Json | None = None) -> Any:
+        response, text = self.ask(method, path, body)
         if response.status >= 300:
             raise ApiError(f"{method} {path}: {response.status} {text}")
         return json.loads(text or "null")

@@ -9,12 +9,12 @@ Needs the package msgpack, and Nomad 1.9 or later on the PATH or in NOMAD_BIN. T
 import argparse
 import json
 import pathlib
-import shutil
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "recorder"))
 
 from chance import Json
+from command_line import checked_options, new_parser
 from differences import REPEATS, find_difference, shrink
 from real_server import free_ports, read_version
 from sequels import predictable, random_sequel
@@ -23,19 +23,9 @@ from trials import job_of, random_trial
 
 
 def read_options() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program", help="the program nomadnodes, or 'real' for a second real server, which must give no difference")
-    parser.add_argument("--seed", type=int, default=1, help="the first seed (default: %(default)s)")
-    parser.add_argument("--count", type=int, default=300, help="the number of trials (default: %(default)s)")
-    parser.add_argument("--shrink", type=int, default=5, help="how many differences to shrink and print in full (default: %(default)s)")
-    parser.add_argument("--port", type=int, help="the port of NomadNodes (default: a free one)")
+    parser = new_parser(__doc__)
     parser.add_argument("--sequels", action="store_true", help="instead of an event, add other jobs, with preemption, or a new version")
-    options = parser.parse_args()
-    if options.program != "real" and not shutil.which(options.program):
-        parser.error(f"there is no program '{options.program}'")
-    if options.count < 1:
-        parser.error("--count must be at least 1")
-    return options
+    return checked_options(parser)
 
 
 def show(parts: Json) -> None:

@@ -1,0 +1,88 @@
+#!/usr/bin/env python3
+"""Plays random histories of drains, failures and job changes on a real Nomad and on NomadNodes, and prints the differences.
+
+Each seed is one trial. Its states are compared after each step, up to the first difference. That counts only if the real server
+repeats its result, and NomadNodes never has it. A trial ends early at a step that can show a difference of docs/compatibility.md.
+
+Many trials share a server. With `--count 1` or `--trial`, one plays alone: confirm a difference in that way before you correct it.
+Needs the package msgpack, and Nomad 1.9 or later on the PATH or in NOMAD_BIN. The exit code is 1 if a trial differs.
+"""
+
+import argparse
+import contextlib
+import dataclasses
+import json
+import pathlib
+import sys
+from collections import Counter
+
+sys.path.extend(str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("placement", "recorder"))
+
+from command_line import checked_options, new_parser
+from comparison import Comparison, Result
+from crowds import emulated_stage, real_stage
+from emulator import new_emulator
+from known_differences import (
+    DOCUMENTED,
+    reschedule_without_room,
+    scaling_in_a_crowd,
+)
+from random_histories import Grammar, History
+from real_server import free_ports, read_version
+
+
+def history(text: str) -> History:
+    return History(**json.loads(text))
+
+
+def read_options() -> argparse.Namespace:
+    parser = new_parser(__doc__)
+    parser.add_argument("--trial", type=history, metavar="JSON", help="play this history, in the form that a difference is printed in")
+    parser.add_argument("--documented", action="store_true", help="also show the differences that the manual names")
+    return checked_options(parser)
+
+
+def show(result: Result) -> None:
+    print(f"    --trial '{json.dumps(dataclasses.asdict(result.history))}'")
+    for name, real, ours in result.differences():
+        print(f"    {name}\n        real: {json.dumps(real)}\n        ours: {json.dumps(ours)}", flush=True)
+
+
+def count_differences(comparison: Comparison, histories: list[History], options: argparse.Namespace) -> int:
+    results = comparison.play(histories)
+    suspects = [result for result in results if result.differs]
+    found = comparison.confirm(suspects)
+    for number, result in enumerate(found):
+        name = "the trial" if options.trial else f"seed {options.seed + results.index(result)}"
+        print(f"{name} differs after {len(result.history.steps)} steps", flush=True)
+        show(comparison.shrink(result) if number < options.shrink else result)
+
+    causes = Counter(result.trigger.__name__.replace("_", " ") for result in results if result.trigger and not result.differs)
+    causes["chance"] = len(suspects) - len(found)
+    print(f"{causes.total()} ended early: " + ", ".join(f"{count} by {cause}" for cause, count in causes.most_common()))
+    print(f"{sum(len(result.history.steps) for result in results)} of {sum(len(each.steps) for each in histories)} steps were played")
+    return len(found)
+
+
+def main() -> int:
+    options = read_options()
+    version = read_version()
+    print(f"Comparing with Nomad {version}", flush=True)
+    seeds = range(options.seed, options.seed + options.count)
+    histories = [options.trial] if options.trial else [Grammar(seed).history() for seed in seeds]
+    is_shared = len(histories) > 1
+    avoided = [] if options.documented else list(DOCUMENTED)
+    avoided += [reschedule_without_room, scaling_in_a_crowd] if is_shared else [reschedule_without_room]
+    with contextlib.ExitStack() as stack:
+        ours = real = real_stage(version, is_shared)
+        if options.program != "real":
+            port = options.port or free_ports(1)[0]
+            stack.enter_context(new_emulator(options.program, port, version, "--Clock:Mode=manual"))
+            ours = emulated_stage(port, version, is_shared)
+        count = count_differences(Comparison(real, ours, avoided), histories, options)
+    print(f"{len(histories)} compared, {count} differ")
+    return 1 if count else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,161 @@
+"""Recognizes the steps at which a known difference can show. They are judged by the states of NomadNodes."""
+
+from collections import Counter
+from collections.abc import Callable
+
+from random_histories import AMPLE_ROOM, History
+from states import Alloc, Node, State
+
+
+class Change:
+    """What one step has done to one job."""
+
+    def __init__(self, history: History, states: list[State], index: int, job: str) -> None:
+        self.history, self.job, self.traits, self.step = history, job, history.jobs[job], history.steps[index]
+        self.past = history.steps[:index]
+        self.before, self.after = states[index:index + 2]
+        self.old: list[Alloc] = self.before[job + " allocs"]
+        self.new: list[Alloc] = self.after[job + " allocs"]
+        self.type: str = self.traits["type"]
+        self.has_count = "counts" in self.traits
+        self.own_action: str | None = self.step[0] if self.step[1:2] == [job] else None
+        self.changed: list[Alloc] = list(Counter(self.new) - Counter(self.old))
+        self.was_deploying = any(status == "running" for _, status in self.before[job + " deployments"])
+        self.is_queued = any(self.after.get(job + " queued", ()))
+        # These are names of nodes.
+        self.live = {alloc.node for alloc in self.old if alloc.is_live}
+        self.stopping = {alloc.node for alloc in self.old if alloc.holds_room and not alloc.is_live}
+        self.failed = {alloc.node for alloc in self.new if (alloc.desired, alloc.client) == ("run", "failed")}
+        self.draining = {name for name, node in nodes_of(self.before).items() if node.is_draining}
+        self.usable = {name for name, node in nodes_of(self.after).items() if (node.status, node.eligibility) == ("ready", "eligible")}
+
+
+Trigger = Callable[[Change], bool]
+
+
+def nodes_of(state: State) -> dict[str, Node]:
+    return {key.removesuffix(" node"): node for key, node in state.items() if key.endswith(" node")}
+
+
+def collection_of_batch_work(change: Change) -> bool:
+    return change.step == ["gc"] and "batch" in change.type and not all(alloc.is_live for alloc in change.new)
+
+
+def drain_of_stopping_work(change: Change) -> bool:
+    return change.has_count and change.step[0] == "drain" and change.step[1] in change.stopping - change.live - change.draining
+
+
+def failure_without_health(change: Change) -> bool:
+    lacks_health = any(alloc.client == "failed" and "healthy" not in alloc.marks for alloc in change.changed)
+    return change.type == "service" and change.own_action == "fail" and change.was_deploying and lacks_health
+
+
+def failure_on_ineligible_node(change: Change) -> bool:
+    return change.has_count and change.own_action == "fail" and bool(change.failed - change.usable)
+
+
+def drain_of_down_node(change: Change) -> bool:
+    changed = [alloc for alloc in change.new if alloc not in change.old and alloc.node in change.live]
+    return not change.has_count and any((alloc.client, alloc.marks) == ("lost", "migrate") for alloc in changed)
+
+
+def ended_batch_scaled_to_zero(change: Change) -> bool:
+    has_ended = any((alloc.desired, alloc.client) == ("run", "complete") for alloc in change.old)
+    return change.type == "batch" and change.step == ["scale", change.job, 0] and has_ended
+
+
+def sticky_node_in_another_pool(change: Change) -> bool:
+    return "sticky" in change.traits and change.step[0] == "register" and change.step[1] in change.live and "pool" in change.step[2]
+
+
+def update_on_overfull_node(change: Change) -> bool:
+    """A node holds more than fits while a replaced allocation stops."""
+    if not change.has_count or change.own_action not in ("update", "scale"):
+        return False
+    history = change.history
+    nodes = {step[1]: step[2] for step in history.steps if step[0] == "register" and "room" in step[2]} | history.nodes
+    used = Counter(alloc.node for job in history.jobs for alloc in change.before[job + " allocs"] if alloc.holds_room)
+    return any(used[name] > nodes.get(name, {}).get("room", AMPLE_ROOM) for name in change.live)
+
+
+def exit_of_waiting_system_job(change: Change) -> bool:
+    return change.type == "system" and change.own_action == "fail" and (change.before[change.job + " blocked"] or change.was_deploying)
+
+
+def collection_before_reschedule(change: Change) -> bool:
+    is_kept = any((alloc.desired, alloc.client) == ("stop", "failed") for alloc in change.new)
+    return change.step == ["gc"] and change.traits.get("reschedule") == "late" and is_kept
+
+
+def more_canaries_than_count(change: Change) -> bool:
+    # Only the first group is scaled.
+    counts = [step[2] for step in change.past if step[:2] == ["scale", change.job]]
+    canaries = [alloc for alloc in change.new if alloc.group == "g" and alloc.is_live and "canary" in alloc.marks]
+    return bool(counts) and len(canaries) > counts[-1]
+
+
+def promotion_beside_failed_work(change: Change) -> bool:
+    had_canaries, has_canaries = (any("canary" in alloc.marks and alloc.is_live for alloc in allocs) for allocs in (change.old, change.new))
+    had_failed = any((alloc.desired, alloc.client) == ("run", "failed") for alloc in change.old)
+    return change.step[0] in ("promote", "start") and had_canaries and not has_canaries and had_failed
+
+
+def forced_drain_without_room(change: Change) -> bool:
+    """A second deployment shows only in a trial that plays alone. A crowd wakes the blocked evaluation on both servers."""
+    is_forced = change.step[0] == "drain" and change.step[2].get("deadline") in ("force", "passed") and change.step[1] in change.live
+    is_updating = len({alloc.version for alloc in change.old if alloc.desired == "run"}) > 1
+    return change.type == "service" and is_forced and is_updating and change.is_queued
+
+
+def race_of_system_job_for_room(change: Change) -> bool:
+    def has_got_room(job: str) -> bool:
+        return bool(change.before[job + " blocked"]) and len(change.after[job + " allocs"]) > len(change.before[job + " allocs"])
+
+    rivals = change.history.jobs.keys() - {change.job}
+    return not change.has_count and change.after[change.job + " blocked"] and any(map(has_got_room, rivals))
+
+
+def race_of_drain_and_deployment(change: Change) -> bool:
+    has_moved = any(alloc.desired == "stop" and alloc.node in change.draining for alloc in change.changed)
+    return change.type == "service" and change.step[0] == "start" and change.was_deploying and has_moved and change.is_queued
+
+
+# docs/compatibility.md names each of these.
+DOCUMENTED: list[Trigger] = [
+    collection_of_batch_work,
+    drain_of_stopping_work,
+    failure_without_health,
+    failure_on_ineligible_node,
+    drain_of_down_node,
+    ended_batch_scaled_to_zero,
+    sticky_node_in_another_pool,
+    update_on_overfull_node,
+    exit_of_waiting_system_job,
+    collection_before_reschedule,
+    more_canaries_than_count,
+    promotion_beside_failed_work,
+    forced_drain_without_room,
+    race_of_system_job_for_room,
+    race_of_drain_and_deployment,
+]
+
+
+def scaling_in_a_crowd(change: Change) -> bool:
+    """A limit of the tool: another history wakes the real drainer, which then sees a new count before the scheduler does."""
+    return change.type == "service" and change.own_action == "scale" and bool((change.live | change.stopping) & change.draining)
+
+
+def reschedule_without_room(change: Change) -> bool:
+    """A limit of the tool: its clients report no time of a failure, so each attempt that finds no room starts the delay again."""
+    has_short_delay = change.has_count and change.traits.get("reschedule") in (None, "once")
+    return has_short_delay and bool(change.failed) and change.is_queued
+
+
+def first_trigger(history: History, states: list[State], triggers: list[Trigger]) -> tuple[int, Trigger | None]:
+    """Returns the number of steps before the first trigger, and that trigger."""
+    for index in range(len(history.steps)):
+        changes = [Change(history, states, index, job) for job in history.jobs]
+        for trigger in triggers:
+            if any(map(trigger, changes)):
+                return index, trigger
+    return len(history.steps), None
