@@ -44,7 +44,7 @@ internal sealed class SeedSchemaMaker
         ["Evals"] = "The evaluations." + OnlyExported,
         ["Deployments"] = "The deployments." + OnlyExported,
         ["Namespaces"] = "The namespaces. A seed can leave out the built-in namespace, default.",
-        ["SchedulerConfiguration"] = "The configuration of the scheduler." + OnlyExported,
+        ["SchedulerConfiguration"] = "The configuration of the scheduler, in the format of PUT /v1/operator/scheduler/configuration.",
         ["AutopilotConfiguration"] = "The configuration of Autopilot." + OnlyExported,
         ["Variables"] = "The variables. In a seed, each has a Path, Items and an optional Namespace.",
         ["ACL"] = "The policies, roles, tokens, auth methods and binding rules. In a seed, the server generates missing IDs and secrets, "
@@ -151,6 +151,10 @@ internal sealed class SeedSchemaMaker
         nameof(Fill),
         Described(Stored(typeof(bool)), "Whether this node is filled. It takes precedence over the Fill of the seed."));
 
+    private (string, JsonObject) Evaluate() => (
+        nameof(Evaluate),
+        Described(Stored(typeof(bool)), "Whether the scheduler evaluates this job of a seed. The default is true unless it has Allocs."));
+
     /// <summary>A type as a registration sends it: what its form reads, with the kinds of the properties that hold it.</summary>
     private JsonObject Sent(Type type)
     {
@@ -174,7 +178,8 @@ internal sealed class SeedSchemaMaker
             ? Reference(
                 "Sent" + bare.Name.Replace("Request", "", StringComparison.Ordinal),
                 () => form.Members.Select(member => member.Path[^1])
-                    .Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : [])))
+                    .Select(name => (name, bare.GetProperty(name) is { } own ? Sent(own.PropertyType) : []))
+                    .Concat(bare == typeof(JobRequest) ? [Evaluate()] : []))
             : [];
     }
 

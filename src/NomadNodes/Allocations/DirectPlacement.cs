@@ -34,10 +34,12 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, 
 
     private Allocation Place(RequestedAllocation request)
     {
-        var job = write.Jobs.Find(request.Key) ?? throw new InvalidOperationException($"There is no job '{request.Key.ID}'.");
+        var current = write.Jobs.Find(request.Key) ?? throw new InvalidOperationException($"There is no job '{request.Key.ID}'.");
+        var job = request.VersionOf(current);
         var group = request.GroupOf(job) ?? throw new InvalidOperationException($"'{job.ID}' has no such group.");
+        // A seed can have work that has ended on a node that is gone.
         var node = write.Nodes.Find(UuidKey.Of(request.Given.NodeID))
-            ?? throw new InvalidOperationException($"There is no node '{request.Given.NodeID}'.");
+            ?? new Node { ID = request.Given.NodeID, Name = request.Given.NodeName };
         var alloc = WithResources(Completed(request.Given, job, group, node), group, node);
         alloc = request.Given.TaskStates is null ? Reported(alloc) : alloc;
         alloc = job.Type is JobType.Batch or JobType.Sysbatch && !alloc.IsClientTerminal ? StartedNow(alloc) : alloc;
@@ -70,6 +72,7 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, 
             DesiredStatus = Or(given.DesiredStatus, () => AllocDesiredStatus.Run),
             ClientStatus = Or(given.ClientStatus, () => AllocClientStatus.Pending),
             DeploymentStatus = given.DeploymentStatus is { } health ? health with { ModifyIndex = write.Index } : null,
+            NetworkStatus = given.NetworkStatus ?? (given.ClientStatus == AllocClientStatus.Running ? AllocNetworkStatus.OfHost : null),
             SigningKeyID = write.Identity.SigningKeyId,
             CreateIndex = write.Index,
             ModifyIndex = write.Index,
@@ -146,9 +149,9 @@ internal sealed class DirectPlacement(WriteTransaction write, Func<Guid> newId, 
 
     private Allocation WithResources(Allocation alloc, TaskGroup group, Node node)
     {
-        if (alloc.AllocatedResources is not null)
+        if (alloc.AllocatedResources is { } allocated)
         {
-            return alloc;
+            return SavedResources.Complete(alloc, allocated);
         }
 
         var key = UuidKey.Of(node.ID);

@@ -14,6 +14,9 @@ internal sealed record RequestedAllocation(Allocation Given, Job? Job = null, bo
     public JobKey Key =>
         Job is null ? new(Given.Namespace.Length > 0 ? Given.Namespace : DefaultNamespace, Given.JobID) : new(Job.Namespace, Job.ID);
 
+    /// <summary>Gets the job to store in the allocation. A saved one keeps its own version if the job has lost its group.</summary>
+    public Job VersionOf(Job current) => GroupOf(current) is null && Given.Job is { } own ? own : current;
+
     /// <summary>Gets the group with the requested name, or the only group. Returns null if there is no such group.</summary>
     public TaskGroup? GroupOf(Job job)
     {

@@ -72,7 +72,7 @@ internal static class RequestedAllocationRules
 
     private static string? GroupError(RequestedAllocation request, Job job)
     {
-        if (request.GroupOf(job) is not null)
+        if (request.GroupOf(request.VersionOf(job)) is not null)
         {
             return null;
         }

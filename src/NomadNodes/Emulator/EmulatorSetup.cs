@@ -6,6 +6,7 @@ internal static class EmulatorSetup
 {
     public static IServiceCollection AddEmulator(this IServiceCollection services) => services
         .AddScoped<ResetSeeds>()
+        .AddScoped<ClockLag>()
         .AddScoped<StateReplacer>()
         .AddScoped<IdSequence>()
         .AddScoped<ModeKeeper>()

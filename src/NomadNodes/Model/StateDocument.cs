@@ -33,6 +33,9 @@ internal sealed record StateDocument
 
     public IReadOnlyList<Job>? Jobs { get; init; }
 
+    /// <summary>Gets the member Evaluate of the seed's jobs that have it.</summary>
+    internal IReadOnlyDictionary<(string Namespace, string ID), bool>? Evaluates { get; init; }
+
     public IReadOnlyList<JobSummary>? JobSummaries { get; init; }
 
     /// <summary>Gets the earlier versions of jobs. It is null if all jobs have their first version.</summary>

@@ -97,7 +97,7 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
     {
         if (root.ValueKind == JsonValueKind.Object)
         {
-            return Read(root, region, "", errors) is { } alloc ? new AllocationsRequest([alloc], "") : null;
+            return Read(root, region, "", errors) is { } alloc ? new AllocationsRequest(WithNewestJobs([alloc]), "") : null;
         }
 
         if (root.ValueKind != JsonValueKind.Array)
@@ -106,16 +106,30 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
         }
         else
         {
-            return new AllocationsRequest(
-                [
-                    .. root.EnumerateArray()
-                        .Select((element, i) => Read(element, region, $"{List}[{i}]", errors))
-                        .OfType<RequestedAllocation>(),
-                ],
-                List);
+            var requests = root.EnumerateArray().Select((element, i) => Read(element, region, $"{List}[{i}]", errors));
+            return new AllocationsRequest(WithNewestJobs([.. requests.OfType<RequestedAllocation>()]), List);
         }
 
         return null;
+    }
+
+    private static List<RequestedAllocation> WithNewestJobs(List<RequestedAllocation> requests)
+    {
+        var embedded = new EmbeddedJobs();
+        foreach (var request in requests)
+        {
+            if (request is { Job: { } canonical, Given.Job: { } saved })
+            {
+                embedded.Add(canonical, saved);
+            }
+        }
+
+        var newest = embedded.Keys.ToDictionary(key => key, key => embedded.NewestFirst(key).First());
+        return requests.ConvertAll(request => request with
+        {
+            Job = request.JobMayExist ? newest.GetValueOrDefault(request.Key) : request.Job,
+            Given = request.Given with { Job = embedded.FindWithGroupOf(request) },
+        });
     }
 
     private static RequestedAllocation? Read(JsonElement element, string region, string place, DocumentErrors errors)
@@ -145,9 +159,6 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
         }
 
         MemberCheck.FindWarnings(sent, ModelJson.Default.Job, at + nameof(Allocation.Job), errors);
-        return new RequestedAllocation(
-            alloc with { Job = null },
-            DocumentJob.Read(sent, region, at + nameof(Allocation.Job), errors),
-            JobMayExist: isExported);
+        return new RequestedAllocation(alloc, DocumentJob.Read(sent, region, at + nameof(Allocation.Job), errors), JobMayExist: isExported);
     }
 }

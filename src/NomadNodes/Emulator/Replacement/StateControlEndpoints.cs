@@ -28,7 +28,8 @@ internal static class StateControlEndpoints
         _ => new ControlError(["secrets: is not true or false."]),
     };
 
-    private static async Task<ControlResult<IndexResponse>> ImportAsync(ControlBody body, StateStore store, StateReplacer replacer)
+    private static async Task<ControlResult<IndexResponse>> ImportAsync(
+        ControlBody body, StateStore store, StateReplacer replacer, ClockLag lag)
     {
         if (StateDocumentReader.Read(body.Bytes, body.Errors) is not { } document)
         {
@@ -36,6 +37,8 @@ internal static class StateControlEndpoints
         }
 
         ExportedStateSecrets.WarnOfMissing(document, store.Current, body.Errors);
-        return new IndexResponse(await replacer.ImportAsync(document));
+        var index = await replacer.ImportAsync(document);
+        lag.Warn(body.Errors);
+        return new IndexResponse(index);
     }
 }

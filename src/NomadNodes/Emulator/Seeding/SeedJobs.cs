@@ -1,5 +1,7 @@
 using System.Text.Json;
+using NomadNodes.Allocations;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
@@ -7,21 +9,27 @@ namespace NomadNodes.Emulator;
 /// Reads the jobs of a seed. Each is a job or the body of a registration (<c>{"Job": {…}}</c>), and can contain a list of allocations.
 /// Missing members have the defaults of a registration.
 /// </summary>
-/// <param name="namespaces">The namespaces of the seed, which can have a default node pool.</param>
-internal sealed class SeedJobs(IReadOnlyList<Namespace> namespaces)
+/// <param name="seed">The seed as the serializer has read it.</param>
+internal sealed class SeedJobs(StateDocument seed)
 {
     public const string Job = "Job";
+
+    /// <summary>The member of a job that says whether the scheduler evaluates it. It is not a member of Nomad.</summary>
+    public const string Evaluate = "Evaluate";
 
     // The region of jobs without one.
     private const string Region = "global";
 
-    /// <param name="root">The seed.</param>
-    /// <param name="allocs">The allocations of the seed. Jobs that only they contain are also read.</param>
+    private readonly Dictionary<(string Namespace, string ID), bool> _evaluates = [];
+    private readonly EmbeddedJobs _embedded = new();
+
+    /// <summary>Returns the seed with its jobs, including those that only its allocations contain.</summary>
+    /// <param name="root">The document of the seed.</param>
     /// <param name="errors">Receives the validation errors.</param>
-    public (IReadOnlyList<Job> Jobs, IReadOnlyList<Allocation> Allocs) Read(
-        JsonElement root, IReadOnlyList<Allocation> allocs, DocumentErrors errors)
+    public StateDocument Read(JsonElement root, DocumentErrors errors)
     {
         List<Job> jobs = [];
+        var allocs = seed.Allocs ?? [];
         List<Allocation> all = [.. allocs];
         if (IsPresent(root, Job, out var single))
         {
@@ -39,10 +47,15 @@ internal sealed class SeedJobs(IReadOnlyList<Namespace> namespaces)
 
         if (allocs.Any(alloc => alloc.Job is not null))
         {
-            AddJobsOfAllocations(root, jobs, errors);
+            AddJobsOfAllocations(root, allocs, jobs, errors);
         }
 
-        return (jobs, all);
+        return seed with
+        {
+            Jobs = jobs,
+            Allocs = all.ConvertAll(alloc => alloc with { Job = _embedded.FindWithGroupOf(new RequestedAllocation(alloc)) }),
+            Evaluates = _evaluates,
+        };
     }
 
     private void ReadOne(JsonElement element, string place, List<Job> jobs, List<Allocation> allocs, DocumentErrors errors)
@@ -55,6 +68,11 @@ internal sealed class SeedJobs(IReadOnlyList<Namespace> namespaces)
         }
 
         jobs.Add(job);
+        if (isWrapped)
+        {
+            ReadEvaluate(element, job, place, errors);
+        }
+
         if (IsPresent(element, nameof(StateDocument.Allocs), out var list) && list.ValueKind == JsonValueKind.Array)
         {
             allocs.AddRange(CheckedJson.ReadList(list, ModelJson.Default.Allocation, $"{place}.{nameof(StateDocument.Allocs)}", errors)
@@ -63,26 +81,52 @@ internal sealed class SeedJobs(IReadOnlyList<Namespace> namespaces)
     }
 
     // Allocations as /v1/node/:id/allocations shows them: each has its job.
-    private void AddJobsOfAllocations(JsonElement root, List<Job> jobs, DocumentErrors errors)
+    private void AddJobsOfAllocations(JsonElement root, IReadOnlyList<Allocation> allocs, List<Job> jobs, DocumentErrors errors)
     {
-        var known = jobs.Select(job => (job.Namespace, job.ID)).ToHashSet();
-        var at = 0;
-        foreach (var element in CheckedJson.FindMember(root, nameof(StateDocument.Allocs))!.Value.EnumerateArray())
+        foreach (var (at, element) in CheckedJson.FindMember(root, nameof(StateDocument.Allocs))!.Value.EnumerateArray().Index())
         {
-            var place = $"{nameof(StateDocument.Allocs)}[{at++}].{Job}";
-            if (IsPresent(element, Job, out var sent) && ReadJob(sent, place, errors) is { } job && known.Add((job.Namespace, job.ID)))
+            if (IsPresent(element, Job, out var sent) && ReadJob(sent, $"{nameof(StateDocument.Allocs)}[{at}].{Job}", errors) is { } job)
             {
-                jobs.Add(job);
+                _embedded.Add(job, allocs.ElementAtOrDefault(at)?.Job ?? job);
             }
+        }
+
+        var pools = SeedValidation.PoolsOf(seed);
+        foreach (var key in _embedded.Keys.Except(jobs.ConvertAll(job => new JobKey(job.Namespace, job.ID))))
+        {
+            // A seed of a few nodes can lack the pool to which a job has moved.
+            var versions = _embedded.NewestFirst(key).ToList();
+            jobs.Add(versions.Find(job => pools.Contains(job.NodePool)) ?? versions[0]);
+        }
+    }
+
+    private void ReadEvaluate(JsonElement element, Job job, string place, DocumentErrors errors)
+    {
+        if (!IsPresent(element, Evaluate, out var value))
+        {
+            return;
+        }
+
+        if (value.ValueKind is JsonValueKind.True or JsonValueKind.False)
+        {
+            _evaluates[(job.Namespace, job.ID)] = value.GetBoolean();
+        }
+        else
+        {
+            errors.Warn(Evaluate, () => $"{place}.{Evaluate}: was ignored, because it is not true or false.");
         }
     }
 
     private Job? ReadJob(JsonElement element, string place, DocumentErrors errors)
     {
-        var job = DocumentJob.Read(element, TextOf(element, nameof(Model.Job.Region)) ?? Region, place, errors);
-        return job is not null
-            && TextOf(element, nameof(job.NodePool)) is null
-            && namespaces.LastOrDefault(ns => ns.Name == job.Namespace)?.NodePoolConfiguration is { } pools
+        if (DocumentJob.Read(element, TextOf(element, nameof(Model.Job.Region)) ?? Region, place, errors) is not { } job)
+        {
+            return null;
+        }
+
+        ReadEvaluate(element, job, place, errors);
+        return TextOf(element, nameof(job.NodePool)) is null
+            && seed.Namespaces?.LastOrDefault(ns => ns.Name == job.Namespace)?.NodePoolConfiguration is { } pools
             ? job with { NodePool = pools.Default }
             : job;
     }

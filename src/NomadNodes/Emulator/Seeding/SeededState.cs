@@ -1,5 +1,3 @@
-using NomadNodes.Allocations;
-using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.NodePools;
 using NomadNodes.Nodes;
@@ -11,7 +9,6 @@ namespace NomadNodes.Emulator;
 
 /// <summary>
 /// Creates a state from a seed, in the same way as on an empty server: the node pools are written, the nodes register, and then the jobs.
-/// Jobs with allocations in the seed look as if they had been scheduled long ago. The scheduler evaluates all others.
 /// </summary>
 internal static class SeededState
 {
@@ -20,7 +17,7 @@ internal static class SeededState
     /// <param name="clock">The time of the writes.</param>
     /// <param name="newId">The source of IDs and secrets that the seed leaves out.</param>
     /// <param name="settings">The settings of the server.</param>
-    /// <param name="scheduler">The scheduler configuration, or null for Nomad's default.</param>
+    /// <param name="scheduler">The scheduler configuration for a seed that has none, or null for Nomad's default.</param>
     public static Snapshot Create(
         StateDocument seed,
         Snapshot previous,
@@ -34,7 +31,7 @@ internal static class SeededState
             return Restore(seed, FreshState.Create(previous.Identity), newId, settings);
         }
 
-        var write = new WriteTransaction(FreshState.Create(previous.Identity, scheduler), clock);
+        var write = new WriteTransaction(FreshState.Create(previous.Identity, SchedulerOf(seed) ?? scheduler), clock);
         write.Begin();
         foreach (var pool in (seed.NodePools ?? []).Where(pool => !pool.IsBuiltIn))
         {
@@ -70,7 +67,7 @@ internal static class SeededState
             write.Variables.Put(VariableWriteService.Stored(write, WithNamespace(variable), known: null, index), index);
         }
 
-        PutJobs(write, seed.Jobs ?? [], seed.Allocs ?? [], newId, settings.Simulation);
+        new SeededJobs(write, seed, newId).Put(settings.Simulation.MaxKillTimeout);
         return write.ToSnapshot();
     }
 
@@ -103,28 +100,10 @@ internal static class SeededState
             .Select(number => FleetNames.Create(number, template, newId, settings.Agent.Release, settings.Integrations));
     }
 
-    private static void PutJobs(
-        WriteTransaction write, IReadOnlyList<Job> jobs, IReadOnlyList<Allocation> allocs, Func<Guid> newId, SimulationSettings settings)
-    {
-        var unplaced = jobs.ToDictionary(KeyOf);
-        List<RequestedAllocation> requests = [];
-        foreach (var request in allocs.Select(alloc => new RequestedAllocation(alloc)))
-        {
-            requests.Add(unplaced.Remove(request.Key, out var job) ? request with { Job = job } : request);
-        }
-
-        if (requests.Count > 0)
-        {
-            new DirectPlacement(write, newId, settings.MaxKillTimeout).Place(requests);
-        }
-
-        foreach (var job in jobs.Where(job => unplaced.ContainsKey(KeyOf(job))))
-        {
-            JobRegistration.Register(write, new JobRegistrationRequest(job), known: null, newId().ToString());
-        }
-    }
-
-    private static JobKey KeyOf(Job job) => new(job.Namespace, job.ID);
+    private static OperatorSchedulerConfiguration? SchedulerOf(StateDocument seed) =>
+        seed.SchedulerConfiguration is { SchedulerAlgorithm: "" } sent
+            ? sent with { SchedulerAlgorithm = OperatorSchedulerConfiguration.Binpack }
+            : seed.SchedulerConfiguration;
 
     private static void Put(WriteTransaction write, Namespace ns)
     {

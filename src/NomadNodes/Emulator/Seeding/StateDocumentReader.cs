@@ -83,8 +83,7 @@ internal static class StateDocumentReader
 
         if (document.Index is null)
         {
-            var jobs = new SeedJobs(document.Namespaces ?? []).Read(root, document.Allocs ?? [], errors);
-            document = document with { Jobs = jobs.Jobs, Allocs = jobs.Allocs };
+            document = new SeedJobs(document).Read(root, errors);
         }
 
         return CompleteNodes(document, root, errors);

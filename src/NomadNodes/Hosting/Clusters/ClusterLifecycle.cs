@@ -29,6 +29,8 @@ internal sealed partial class ClusterLifecycle(
     StateReplacer replacer,
     FailedParts failed,
     ClusterLifetime lifetime,
+    ClockLag lag,
+    ILoggerFactory logs,
     ILogger<FaultRules> faultLog) : IDisposable
 {
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -45,6 +47,9 @@ internal sealed partial class ClusterLifecycle(
         agents.TurningOff = OnTurningOff;
         agents.TurnedOff = watches.CloseAt;
         replacer.Begin(options.Handover, opener.IsFromSeed);
+        var warnings = new DocumentErrors();
+        lag.Warn(warnings);
+        SeedCatalog.LogWarnings(warnings, logs);
         store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors, machines], agents, simulation));
         simulation.Start();
     }

@@ -45,6 +45,7 @@ internal static class JobRegistration
         job = ScalingPolicies.Put(write, job);
         write.Jobs.Put(job, write.Index);
         JobSummaries.Put(write, job, write.Index);
+        ChildSummaries.Count(write, job, before: "", job.Status);
         JobEvents.Record(write, EventType.JobRegistered, job, eval: null);
     }
 

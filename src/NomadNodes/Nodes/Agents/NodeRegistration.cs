@@ -59,15 +59,7 @@ internal static class NodeRegistration
         var changed = Register(write, described);
         if (isNew && (described.DrainStrategy is not null || described.LastDrain is not null || described.Events is { Count: > 0 }))
         {
-            var stored = write.Nodes.Find(key)!;
-            write.Nodes.Put(
-                stored with
-                {
-                    DrainStrategy = described.DrainStrategy,
-                    LastDrain = described.LastDrain,
-                    Events = described.Events is { Count: > 0 } events ? events : stored.Events,
-                },
-                write.Index);
+            DescribedHistory.Put(write, write.Nodes.Find(key)!, described);
         }
 
         return changed;
