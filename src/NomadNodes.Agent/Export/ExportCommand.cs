@@ -26,7 +26,7 @@ internal static class ExportCommand
     /// <param name="environment">
     /// Reads Nomad's environment variables, such as NOMAD_ADDR, NOMAD_TOKEN, NOMAD_REGION and NOMAD_CACERT.
     /// </param>
-    /// <param name="time">Measures the pauses before retries.</param>
+    /// <param name="time">Measures the pauses before retries, and the remaining time of drains.</param>
     /// <param name="output">Receives the seed, unless it is written to a file.</param>
     /// <param name="errors">Receives a summary of the export, or the error.</param>
     public static Task<int> RunAsync(
@@ -43,7 +43,7 @@ internal static class ExportCommand
         {
             var options = readOptions();
             using var cluster = new RemoteCluster(options, time);
-            var seed = await new SeedReader(cluster, options).ReadAsync();
+            var seed = await new SeedReader(cluster, options, time).ReadAsync();
             var text = seed.Document.ToJsonString(Indented) + "\n";
             if (options.Output.Length == 0)
             {

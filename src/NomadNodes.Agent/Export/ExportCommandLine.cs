@@ -31,11 +31,11 @@ internal sealed class ExportCommandLine : Command
         CommandLine.Text("--region", "NAME", "The region to read (default: NOMAD_REGION, or else the server's region)");
     private readonly Option<string> _output = CommandLine.Text(
         "--output", "FILE", "Write to this file instead of standard output. Use it in PowerShell, where > can change the encoding");
-    private readonly Option<bool> _allocations =
-        CommandLine.Switch("--allocations", "Include allocations. Without them, the scheduler places the jobs again");
+    private readonly Option<bool> _allocations = CommandLine.Switch(
+        "--allocations", "Include allocations, drains and child jobs. Without them, the scheduler places the jobs again");
     private readonly Option<bool> _nodesOnly = CommandLine.Switch("--nodes-only", "Include only nodes and node pools");
-    private readonly Option<bool> _keepValues =
-        CommandLine.Switch("--keep-values", "Do not redact the environment variables, templates and credentials of jobs");
+    private readonly Option<bool> _keepValues = CommandLine.Switch(
+        "--keep-values", "Do not redact the environment variables, templates, credentials and dispatch metadata of jobs");
 
     public ExportCommandLine()
         : base(ExportCommand.Name, About)
@@ -61,7 +61,7 @@ internal sealed class ExportCommandLine : Command
             Token = args.GetValue(_token) ?? environment("NOMAD_TOKEN") ?? "",
             Region = args.GetValue(_region) ?? environment("NOMAD_REGION") ?? "",
             Output = args.GetValue(_output) ?? "",
-            Allocations = args.GetValue(_allocations),
+            Allocations = args.GetValue(_allocations) && !args.GetValue(_nodesOnly),
             NodesOnly = args.GetValue(_nodesOnly),
             KeepValues = args.GetValue(_keepValues),
             CaFile = environment("NOMAD_CACERT") ?? "",

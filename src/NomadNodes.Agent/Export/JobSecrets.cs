@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using NomadNodes.Http;
 
@@ -5,7 +6,8 @@ namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Replaces values in jobs that can be secret: the values of environment variables, the texts of templates, the headers and options of
-/// artifacts, the headers of checks, all values whose name looks like that of a credential, and the secrets in URLs. The names are kept.
+/// artifacts, the headers of checks, the metadata of a dispatch, all values whose name looks like that of a credential, and the secrets in
+/// URLs. The names are kept.
 /// </summary>
 /// <param name="keeps">Whether to keep all values.</param>
 internal sealed class JobSecrets(bool keeps)
@@ -25,7 +27,23 @@ internal sealed class JobSecrets(bool keeps)
     {
         if (!keeps)
         {
+            RedactDispatch(job);
             Visit(job, Scope.Job);
+        }
+    }
+
+    // A caller can send only the keys that the job declares. The other keys are those of the parent.
+    private void RedactDispatch(JsonObject job)
+    {
+        if (!job.IsTrue("Dispatched") || job["Meta"] is not JsonObject meta)
+        {
+            return;
+        }
+
+        var parameters = job["ParameterizedJob"];
+        foreach (var key in parameters.Items("MetaRequired").Concat(parameters.Items("MetaOptional")).Select(key => key.ToString()))
+        {
+            RedactValue(meta[key], Scope.Secret, other => meta[key] = other);
         }
     }
 
@@ -56,9 +74,14 @@ internal sealed class JobSecrets(bool keeps)
         {
             Visit(value, scope);
         }
+        else if (scope is Scope.ConfigSecret && scalar.GetValueKind() is JsonValueKind.Number)
+        {
+            Redacted++;
+            replace(SecretNames.Redacted);
+        }
         else if (scalar.TryGetValue<string>(out var text) && text.Length > 0)
         {
-            var shown = scope is Scope.Secret ? SecretNames.Redacted : AddressSecrets.Redact(text);
+            var shown = scope is Scope.Secret or Scope.ConfigSecret ? SecretNames.Redacted : AddressSecrets.Redact(text);
             if (shown != text)
             {
                 Redacted++;
@@ -69,14 +92,16 @@ internal sealed class JobSecrets(bool keeps)
 
     private static Scope ScopeOf(string name, Scope outer) => (outer, name) switch
     {
-        (Scope.Secret, _) => Scope.Secret,
+        (Scope.Secret or Scope.ConfigSecret, _) => outer,
         (Scope.Labels, _) => Scope.Job,
         (Scope.Job, "Config") => Scope.Config,
         (Scope.Job, "Policy") => Scope.Policy,
         (Scope.Job, "Volumes" or "TaggedAddresses" or "EnvoyGatewayBindAddresses") or (Scope.Policy, "check") => Scope.Labels,
         // These blocks say where a secret is. Their Env and Config can contain one.
         (Scope.Job, "Secrets") => Scope.Job,
-        _ => SecretMembers.Contains(name) || IsSecretName(name) ? Scope.Secret : outer,
+        _ when !SecretMembers.Contains(name) && !IsSecretName(name) => outer,
+        (Scope.Config, _) => Scope.ConfigSecret,
+        _ => Scope.Secret,
     };
 
     /// <summary>Gets whether the last word is "key", as in license_key and LicenseKey, but not in monkey.</summary>
@@ -101,5 +126,8 @@ internal sealed class JobSecrets(bool keeps)
 
         /// <summary>Names inside a secret value.</summary>
         Secret,
+
+        /// <summary>Names inside a secret option. Unlike Nomad's own numbers, such as SecretsMB, its numbers can be passwords.</summary>
+        ConfigSecret,
     }
 }

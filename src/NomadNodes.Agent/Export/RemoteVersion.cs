@@ -7,7 +7,8 @@ namespace NomadNodes.Cli.Export;
 internal static class RemoteVersion
 {
     /// <summary>Gets the sentences for the summary, with a space before them.</summary>
-    public static async Task<string> DescribeAsync(RemoteCluster cluster)
+    /// <param name="suitsRehearsal">Whether the seed has the allocations that a rehearsal needs.</param>
+    public static async Task<string> DescribeAsync(RemoteCluster cluster, bool suitsRehearsal)
     {
         if (await FindAsync(cluster) is not { } text)
         {
@@ -17,6 +18,7 @@ internal static class RemoteVersion
         var advice = EmulatedVersion.Parse(text) switch
         {
             { Api: ApiVersion.Default } => "",
+            not null when suitsRehearsal => $" Start the server with --NomadVersion {text}. Pass that to nomadnodes rehearse too.",
             not null => $" Start the server with --NomadVersion {text}.",
             null when EmulatedVersion.NeighboursOf(text) is var (older, newer) =>
                 $" The nearest values of --NomadVersion are {older} and {newer}.",

@@ -1,17 +1,15 @@
-using System.Collections.Concurrent;
-using System.Diagnostics;
-using System.Text.Json;
 using System.Text.Json.Nodes;
-using NomadNodes.Http;
+using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Cli.Export;
 
 /// <summary>
-/// Reads a cluster and creates a seed. The seed contains what clients sent to the cluster. It does not contain values that the cluster
-/// added, or those that <see cref="JobSecrets"/> replaces.
+/// Reads a cluster and creates a seed. The seed contains what clients sent to the cluster, and with allocations also the work in
+/// progress. It does not contain the history, or the values that <see cref="JobSecrets"/> replaces.
 /// </summary>
-internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
+internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, TimeProvider time)
 {
     // This number keeps the server busy, but is far below its limit of connections from one address.
     private const int AtOnce = 8;
@@ -37,124 +35,141 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
     [
         "Status",
         "StatusDescription",
-        "Stable",
         "Version",
         "VersionTag",
         "SubmitTime",
         "JobModifyIndex",
-        "Dispatched",
         "DispatchIdempotencyToken",
-        "ParentID",
         "NomadTokenID", "VaultToken", "ConsulToken", "Payload", .. OfEveryRecord,
     ];
+
+    private static readonly string[] OfJobsWithoutAllocations = ["Stable", "Dispatched", "ParentID", .. OfJobs];
 
     // The description of this namespace in every cluster.
     private const string DefaultNamespace = "default";
     private const string DefaultNamespaceDescription = "Default shared namespace";
 
-    private const string DefaultRegion = "global";
+    // A shorter duration in a seed causes a warning.
+    private const long ShortestDeadline = 1_000_000;
 
     private readonly JobSecrets _secrets = new(options.KeepValues);
-    private readonly ConcurrentQueue<string> _forbidden = new();
-    private int _leftOut;
-    private int _withoutLayers;
+    private readonly ExportSummary _summary = new(cluster, options);
 
     /// <exception cref="ExportException">A required list cannot be read.</exception>
     public async Task<ExportedSeed> ReadAsync()
     {
         var nodes = await ReadEachAsync(
             await cluster.ReadListAsync("/v1/nodes"),
-            stub => $"/v1/node/{Text(stub, "ID")}",
-            stub => $"node '{Text(stub, "Name")}'");
+            stub => $"/v1/node/{stub.Text("ID")}",
+            stub => $"node '{stub.Text("Name")}'");
         await Parallel.ForEachAsync(
-            nodes.Where(node => Text(node, "Status") == NodeStatus.Ready),
+            nodes.Where(node => node.Text("Status") == NodeStatus.Ready),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce },
             async (node, _) => await AddMetadataLayersAsync(node));
+        var namespaces = options.NodesOnly ? [] : await cluster.ReadAllowedListAsync("/v1/namespaces", isInEveryVersion: false) ?? [];
+        string[] names = [.. namespaces.Select(ns => ns.Text("Name")).Append(DefaultNamespace).Distinct()];
+        var jobs = options.NodesOnly ? [] : await ReadJobsAsync(names);
         var seed = new JsonObject
         {
-            ["NodePools"] = ListOf(await ReadNodePoolsAsync(nodes), OfEveryRecord),
+            ["NodePools"] = ListOf(await ReadNodePoolsAsync(nodes, jobs)),
             // The nodes of a seed register in the order of the list, so they keep their order of age.
-            ["Nodes"] = ListOf(nodes.OrderBy(CreateIndexOf), OfNodes),
+            ["Nodes"] = ListOf(nodes.OrderBy(node => node.Number("CreateIndex")).Select(DescribeNode)),
         };
-        if (options.NodesOnly)
+        if (!options.NodesOnly)
         {
-            return await CompleteAsync(seed);
+            seed["Namespaces"] = ListOf(namespaces.Where(IsChanged).Select(ns => ns.Without(OfEveryRecord)));
+            if (options.Allocations)
+            {
+                var ids = nodes.Select(node => node.Text("ID")).ToHashSet();
+                seed["Allocs"] = ListOf(jobs.SelectMany(job => job.DescribeAllocations(ids)));
+            }
+
+            seed["Jobs"] = ListOf(jobs.Select(DescribeJob));
+            await AddSchedulerAsync(seed);
         }
 
-        var namespaces = await cluster.ReadAllowedListAsync("/v1/namespaces", isInEveryVersion: false) ?? [];
-        seed["Namespaces"] = ListOf(namespaces.Where(IsChanged), OfEveryRecord);
-        string[] names = [.. namespaces.Select(ns => Text(ns, "Name")).Append(DefaultNamespace).Distinct()];
-        var jobs = await ReadJobsAsync(names);
-        if (options.Allocations)
-        {
-            seed["Allocs"] = await ReadAllocationsAsync(names, jobs, nodes);
-        }
-
-        seed["Jobs"] = ListOf(jobs, OfJobs);
-        foreach (var job in seed["Jobs"]!.AsArray())
-        {
-            _secrets.Redact(job!.AsObject());
-        }
-
-        return await CompleteAsync(seed);
+        RemoveUnsupportedMembers(seed);
+        return new ExportedSeed(seed, await _summary.DescribeAsync(seed, jobs, _secrets.Redacted));
     }
 
-    private async Task<ExportedSeed> CompleteAsync(JsonObject seed)
-    {
-        // Other versions and editions of Nomad have members that a server would warn about when it reads the seed.
-        var unsupported = new SortedSet<string>(StringComparer.Ordinal);
+    private static bool IsChanged(JsonObject ns) => ns.Text("Name") != DefaultNamespace
+        || ns.Text("Description") != DefaultNamespaceDescription
+        || !ns.Without(["Name", "Description", .. OfEveryRecord]).IsEmpty();
+
+    private static JsonArray ListOf(IEnumerable<JsonNode> records) => new([.. records]);
+
+    // Other versions and editions of Nomad have members that a server would warn about when it reads the seed.
+    private void RemoveUnsupportedMembers(JsonObject seed) =>
         MemberCheck.RemoveUnknown(seed, ModelJson.Default.StateDocument, (name, value) =>
         {
-            if (!IsEmpty(value))
+            if (!value.IsEmpty())
             {
-                unsupported.Add(name);
+                _summary.UnsupportedMembers.Add(name);
             }
         });
-        return new ExportedSeed(seed, await SummarizeAsync(seed, unsupported));
-    }
 
-    private static bool IsChanged(JsonObject ns) => Text(ns, "Name") != DefaultNamespace
-        || Text(ns, "Description") != DefaultNamespaceDescription
-        || ns.Any(member => member.Key is not ("Name" or "Description") && !OfEveryRecord.Contains(member.Key) && !IsEmpty(member.Value));
-
-    private static bool IsEmpty(JsonNode? value) => value switch
+    private JsonObject DescribeNode(JsonObject node)
     {
-        null => true,
-        JsonObject members => members.All(member => IsEmpty(member.Value)),
-        JsonArray list => list.Count == 0,
-        _ => value.ToJsonString() is "\"\"" or "0" or "false",
-    };
-
-    private static string Text(JsonObject record, string member) =>
-        record[member] is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
-
-    private static ulong CreateIndexOf(JsonObject record) =>
-        record["CreateIndex"] is JsonValue value && value.TryGetValue<ulong>(out var index) ? index : 0;
-
-    private static JsonArray ListOf(IEnumerable<JsonObject> records, string[] without)
-    {
-        var list = new JsonArray();
-        foreach (var record in records)
+        var own = node.Without(OfNodes);
+        if (options.Allocations && node["DrainStrategy"] is JsonObject drain)
         {
-            var own = record.DeepClone().AsObject();
-            foreach (var member in without)
+            // Without its times, the drain begins when the seed is loaded, whatever the clock of the copy shows.
+            own["DrainStrategy"] = new JsonObject
             {
-                own.Remove(member);
-            }
-
-            list.Add(own);
+                ["Deadline"] = RemainingDeadline(drain),
+                ["IgnoreSystemJobs"] = drain.IsTrue("IgnoreSystemJobs"),
+            };
         }
 
-        return list;
+        return own;
+    }
+
+    /// <summary>Nomad: 0 means no deadline, and a negative one forces the drain.</summary>
+    private long RemainingDeadline(JsonObject drain)
+    {
+        if (drain.Number("Deadline") is <= 0 and var deadline)
+        {
+            return deadline;
+        }
+
+        var left = drain.Time("ForceDeadline").ToDateTimeOffset() - time.GetUtcNow();
+        var nanoseconds = long.CreateSaturating((Int128)left.Ticks * TimeSpan.NanosecondsPerTick);
+        return nanoseconds > 0 ? Math.Max(nanoseconds, ShortestDeadline) : -1;
+    }
+
+    private JsonObject DescribeJob(RemoteJob remote)
+    {
+        var job = remote.Job.Without(options.Allocations ? OfJobs : OfJobsWithoutAllocations);
+        // A dead service must stay dead, even if its failed allocations have been collected.
+        if (options.Allocations && (remote.IsWaiting || remote.Job.Text("Status") == JobStatus.Dead))
+        {
+            job[SeedJobs.Evaluate] = remote.IsWaiting;
+        }
+
+        _secrets.Redact(job);
+        return job;
+    }
+
+    private async Task AddSchedulerAsync(JsonObject seed)
+    {
+        var (response, isAllowed) = await cluster.FindAsync("/v1/operator/scheduler/configuration");
+        if (response?["SchedulerConfig"] is JsonObject scheduler)
+        {
+            seed[nameof(StateDocument.SchedulerConfiguration)] = scheduler.Without(OfEveryRecord);
+        }
+        else if (!isAllowed)
+        {
+            _summary.IsSchedulerForbidden = true;
+        }
     }
 
     /// <summary>Adds which metadata was set at run time, and which static values it hides. Only the node's client knows that.</summary>
     private async Task AddMetadataLayersAsync(JsonObject node)
     {
-        var layers = await cluster.FindOfClientAsync($"/v1/client/metadata?node_id={Uri.EscapeDataString(Text(node, "ID"))}");
+        var layers = await cluster.FindOfClientAsync($"/v1/client/metadata?node_id={Uri.EscapeDataString(node.Text("ID"))}");
         if (layers?["Meta"] is not JsonObject merged)
         {
-            Interlocked.Increment(ref _withoutLayers);
+            _summary.CountNodeWithoutMetadataLayers();
         }
         else if (layers["Dynamic"] is JsonObject { Count: > 0 } dynamic)
         {
@@ -166,37 +181,65 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
         }
     }
 
-    /// <summary>Reads the node pools. Pools that the token may not read are created from the names in the nodes.</summary>
-    private async Task<IEnumerable<JsonObject>> ReadNodePoolsAsync(IReadOnlyList<JsonObject> nodes)
+    /// <summary>Reads the node pools. Those that the token may not read are created from the names in the nodes and jobs.</summary>
+    private async Task<List<JsonObject>> ReadNodePoolsAsync(IReadOnlyList<JsonObject> nodes, IReadOnlyList<RemoteJob> jobs)
     {
-        var pools = await cluster.ReadAllowedListAsync("/v1/node/pools", isInEveryVersion: false) ?? [];
-        var known = pools.Select(pool => Text(pool, "Name")).Concat(["", "all", "default"]).ToHashSet();
-        foreach (var name in nodes.Select(node => Text(node, "NodePool")).Distinct().Where(name => !known.Contains(name)))
+        var listed = await cluster.ReadAllowedListAsync("/v1/node/pools", isInEveryVersion: false) ?? [];
+        var pools = listed
+            .Where(pool => pool.Text("Name") is not ("all" or "default"))
+            .Select(pool => pool.Without(OfEveryRecord))
+            .ToList();
+        var named = nodes.Concat(jobs.Select(remote => remote.Job)).Select(record => record.Text("NodePool"));
+        foreach (var name in named.Except(["", "all", "default", .. listed.Select(pool => pool.Text("Name"))]))
         {
-            _forbidden.Enqueue($"node pool '{name}'");
+            // The pool of a dead job can also have been deleted.
+            var (pool, isAllowed) = await cluster.FindAsync($"/v1/node/pool/{Uri.EscapeDataString(name)}");
+            pools.Add(pool?.Without(OfEveryRecord) ?? new JsonObject { ["Name"] = name });
+            if (!isAllowed)
+            {
+                _summary.Forbidden.Enqueue($"node pool '{name}'");
+            }
         }
 
-        return pools.Where(pool => Text(pool, "Name") is not ("all" or "default"));
+        return pools;
+    }
+
+    private async Task<IReadOnlyList<RemoteJob>> ReadJobsAsync(string[] namespaces)
+    {
+        var listed = await ReadOfNamespacesAsync(namespaces, "jobs", "");
+        var kept = listed.Where(IsKept).ToList();
+        _summary.OmittedJobs = listed.Count - kept.Count;
+        var jobs = await ReadEachAsync(
+            kept,
+            stub => $"/v1/job/{Uri.EscapeDataString(stub.Text("ID"))}?namespace={Uri.EscapeDataString(stub.Text("Namespace"))}",
+            stub => $"job '{stub.Text("ID")}' of the namespace '{stub.Text("Namespace")}'");
+
+        // A token that may read a job may also read its evaluations and deployments.
+        string[] readable = [.. namespaces.Intersect(jobs.Select(job => job.Text("Namespace")))];
+        var stubs = kept.ToLookup(stub => stub.JobKeyIn("ID"));
+        var allocs = await ReadByJobAsync(options.Allocations ? namespaces : [], "allocations", "&resources=true");
+        var evals = await ReadByJobAsync(options.Allocations ? readable : [], "evaluations", "&status=pending");
+        var deployments = await ReadByJobAsync(readable, "deployments", "");
+        return
+        [
+            .. from job in jobs
+               let key = job.JobKeyIn("ID")
+               let pending = evals[key].Where(eval => eval.Text("Status") == EvalStatus.Pending).Select(eval => eval.Text("ID"))
+               select new RemoteJob(job, stubs[key].FirstOrDefault(), [.. allocs[key]], pending.ToHashSet(), [.. deployments[key]]),
+        ];
     }
 
     /// <summary>
-    /// Jobs that have ended are left out, because they would start again. Child jobs are left out, because their parents create them.
+    /// Jobs that have finished would start again. Nomad: a service is dead too while it is scaled to zero. Without allocations, the
+    /// parents create their children.
     /// </summary>
-    private async Task<IReadOnlyList<JsonObject>> ReadJobsAsync(string[] namespaces)
-    {
-        var stubs = await ReadOfNamespacesAsync(namespaces, "jobs", "");
-        var living = stubs
-            .Where(stub =>
-                Text(stub, "Status") != "dead"
-                && stub["Stop"]?.GetValueKind() is not JsonValueKind.True
-                && Text(stub, "ParentID").Length == 0)
-            .ToList();
-        _leftOut = stubs.Count - living.Count;
-        return await ReadEachAsync(
-            living,
-            stub => $"/v1/job/{Uri.EscapeDataString(Text(stub, "ID"))}?namespace={Uri.EscapeDataString(Text(stub, "Namespace"))}",
-            stub => $"job '{Text(stub, "ID")}' of the namespace '{Text(stub, "Namespace")}'");
-    }
+    private bool IsKept(JsonObject stub) =>
+        !stub.IsTrue("Stop")
+        && !(stub.Text("Status") == JobStatus.Dead && JobType.Finishes(stub.Text("Type")))
+        && (options.Allocations || stub.Text("ParentID").Length == 0);
+
+    private async Task<ILookup<JobKey, JsonObject>> ReadByJobAsync(string[] namespaces, string list, string query) =>
+        (await ReadOfNamespacesAsync(namespaces, list, query)).ToLookup(record => record.JobKeyIn("JobID"));
 
     /// <summary>
     /// Reads a list for each namespace separately, because a list of all namespaces silently leaves out those that the token may not read.
@@ -217,42 +260,11 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             }
             else
             {
-                _forbidden.Enqueue($"{list} of the namespace '{name}'");
+                _summary.Forbidden.Enqueue($"{list} of the namespace '{name}'");
             }
         }
 
         return records;
-    }
-
-    private async Task<JsonArray> ReadAllocationsAsync(string[] namespaces, IReadOnlyList<JsonObject> jobs, IReadOnlyList<JsonObject> nodes)
-    {
-        var ofJobs = jobs.Select(job => (Text(job, "Namespace"), Text(job, "ID"))).ToHashSet();
-        var onNodes = nodes.Select(node => Text(node, "ID")).ToHashSet();
-        // Unknown allocations are included, because their clients can come back. The resources contain the ports.
-        var living = (await ReadOfNamespacesAsync(namespaces, "allocations", "&resources=true"))
-            .Where(alloc => Text(alloc, "DesiredStatus") == "run" && Text(alloc, "ClientStatus") is "pending" or "running" or "unknown")
-            .Where(alloc => ofJobs.Contains((Text(alloc, "Namespace"), Text(alloc, "JobID"))) && onNodes.Contains(Text(alloc, "NodeID")));
-        var list = new JsonArray();
-        foreach (var alloc in living)
-        {
-            list.Add(Described(alloc));
-        }
-
-        return list;
-    }
-
-    private static JsonObject Described(JsonObject alloc)
-    {
-        string[] members =
-            ["ID", "Namespace", "JobID", "TaskGroup", "Name", "NodeID", "ClientStatus", "AllocatedResources", "CreateTime", "ModifyTime"];
-        var own =
-            new JsonObject(members.Where(alloc.ContainsKey).Select(member => KeyValuePair.Create(member, alloc[member]?.DeepClone())));
-        if (alloc["DeploymentStatus"]?["Healthy"] is { } healthy)
-        {
-            own["DeploymentStatus"] = new JsonObject { ["Healthy"] = healthy.DeepClone() };
-        }
-
-        return own;
     }
 
     /// <summary>Reads the objects in the order of the stubs. Objects that no longer exist are left out.</summary>
@@ -265,57 +277,10 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options)
             (read[i], var isAllowed) = await cluster.FindAsync(pathOf(stubs[i]));
             if (!isAllowed)
             {
-                _forbidden.Enqueue(nameOf(stubs[i]));
+                _summary.Forbidden.Enqueue(nameOf(stubs[i]));
             }
         });
         return [.. read.OfType<JsonObject>()];
-    }
-
-    private async Task<string> SummarizeAsync(JsonObject seed, SortedSet<string> unsupported)
-    {
-        var read = string.Join(", ", seed.Select(member => CountText.Of(member.Value!.AsArray().Count, NounOf(member.Key))));
-        var jobs = _leftOut > 0 ? $", {CountText.Of(_leftOut, "job")} (finished, or started by another job)" : "";
-        var redacted = _secrets.Redacted > 0
-            ? $" The export replaced {CountText.Of(_secrets.Redacted, "value")} in jobs with '{SecretNames.Redacted}', because such "
-                + "values may be secret (--keep-values keeps them)."
-            : "";
-        var members = unsupported.Count > 0 ? $" Left out because NomadNodes does not support them: {string.Join(", ", unsupported)}." : "";
-        var metadata = _withoutLayers > 0
-            ? $" The metadata of {CountText.Of(_withoutLayers, "ready node")} is all static in the seed, "
-                + "because the client did not return it."
-            : "";
-        return $"Exported from {cluster.Address}: {read}. Not included: node secrets, ACL tokens, variables, drains, "
-            + $"history{jobs}.{redacted} Secrets can remain, so read the seed before you share it."
-            + $"{members}{metadata}{await DescribeForbiddenAsync()}{await RemoteVersion.DescribeAsync(cluster)}"
-            + await DescribeRegionAsync(seed);
-    }
-
-    private static string NounOf(string list) => list switch
-    {
-        "NodePools" => "node pool",
-        "Nodes" => "node",
-        "Namespaces" => "namespace",
-        "Allocs" => "allocation",
-        "Jobs" => "job",
-        _ => throw new UnreachableException(list),
-    };
-
-    private async Task<string> DescribeForbiddenAsync()
-    {
-        var forbidden = _forbidden.IsEmpty ? "" : $" The token cannot read: {string.Join(", ", _forbidden.Order(StringComparer.Ordinal))}.";
-        // Servers do not list these objects for a token without the permission.
-        return options.NodesOnly || !await cluster.HasLimitedTokenAsync()
-            ? forbidden
-            : $"{forbidden} It is not a management token, so there can be further namespaces that it cannot list.";
-    }
-
-    private async Task<string> DescribeRegionAsync(JsonObject seed)
-    {
-        var region = options.Region.Length > 0
-            ? options.Region
-            : (seed["Jobs"] as JsonArray)?.Select(job => Text(job!.AsObject(), "Region")).FirstOrDefault(name => name.Length > 0);
-        region ??= await cluster.FindOnlyRegionAsync();
-        return region is null or DefaultRegion ? "" : $" Start the server with --Agent:Region {region}, the region of this cluster.";
     }
 }
 
