@@ -66,6 +66,8 @@ internal static class CommandLine
             {
                 (not null, null) => [option.Name],
                 (Option<string>, "") => [option.Name, ""],
+                // The parser would split such a name at its colon.
+                (Option<string>, { } text) when option.Name.Contains(':', StringComparison.Ordinal) => [option.Name, text],
                 (Option<string>, _) => [$"{option.Name}={value}"],
                 _ => [args[i]],
             });

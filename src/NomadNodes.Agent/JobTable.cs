@@ -19,7 +19,7 @@ internal static class JobTable
     {
         // Jobs of different namespaces can have the same ID.
         var name = job.Namespace == "default" ? job.JobID : $"{job.Namespace}/{job.JobID}";
-        string[] cells = [name, job.TaskGroup, $"{job.Before}", $"{job.Lowest}", $"{job.After}", job.TimeBelow, job.Unplaced];
+        string[] cells = [name, job.TaskGroup, $"{job.Before}", $"{job.Lowest}", $"{job.After}", job.TimeBelow, job.Reason];
         return Array.ConvertAll(cells, cell => PrintableText.Escape(cell));
     }
 }

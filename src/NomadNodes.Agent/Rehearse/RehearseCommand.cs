@@ -1,57 +1,143 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Text.Json;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.Settings;
+using NomadNodes.Simulation;
 
 namespace NomadNodes.Cli.Rehearse;
 
-/// <summary>
-/// <c>nomadnodes rehearse --seed FILE --drain FILTER</c>: shows what draining nodes of a saved cluster would do to its jobs. Exit code 0 if
-/// every allocation found a place, 2 if not, and 1 if nothing could be rehearsed.
-/// </summary>
-internal static class RehearseCommand
+/// <summary><c>nomadnodes rehearse --seed FILE --drain FILTER</c>: shows what a drain in a saved cluster would do to its jobs.</summary>
+internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
 {
     public const string Name = "rehearse";
 
-    private const int Unplaced = 2;
+    private const int NotPassed = 2;
 
     private const string About = """
         Shows how draining nodes would affect the jobs of a saved cluster.
-        The exit code is 0 if all allocations are placed again, 2 if some are not, and 1 if an error prevents the report.
+        The exit code is 0 for a pass, 2 if work is lost or a drain does not finish, and 1 if an error prevents the report.
         """;
+
+    private readonly Option<string> _seed =
+        CommandLine.Text("--seed", "FILE", "The cluster to load: demo, or a seed file from nomadnodes export", isRequired: true);
+
+    private readonly Option<string> _drain = CommandLine.Text(
+        "--drain", "FILTER", "The nodes to drain, as a filter of GET /v1/nodes, such as 'NodeClass == \"old\"'", isRequired: true);
+
+    private readonly Option<string> _deadline =
+        CommandLine.Text("--deadline", "DURATION", "The deadline of each drain, or 0s for none (default: 1h)");
+
+    private readonly Option<bool> _ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running on the drained nodes");
+
+    private readonly Option<string> _runs = CommandLine.Text(
+        "--runs",
+        "NUMBER",
+        $"The number of runs, at most {RehearseRequest.MaxRuns} "
+            + $"(default: {RehearseRequest.DefaultRuns}, and 1 above {RehearseRequest.ManyNodes} selected nodes)");
+
+    private readonly Option<string> _version =
+        CommandLine.Text("--NomadVersion", "VERSION", "The cluster's version of Nomad, which nomadnodes export names (default: 2.0)");
+
+    private readonly Option<string> _batchDuration = CommandLine.Text(
+        "--Simulation:BatchDuration",
+        "DURATION",
+        "The length of all batch tasks without a run_for (default: those that run at the start keep running)");
+
+    private readonly Option<bool> _json = CommandLine.Switch("--json", "Print the full report as JSON");
 
     public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error);
 
     /// <param name="args">The arguments after the name of the command.</param>
     /// <param name="output">Receives the report.</param>
     /// <param name="errors">Receives the error if there is no report.</param>
-    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
+    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors) =>
+        CommandLine.RunAsync(new RehearseCommand(output, errors).Create(), args, output, errors);
+
+    private Command Create()
     {
-        var seed = CommandLine.Text("--seed", "FILE", "The cluster to load: demo, or a seed file from nomadnodes export", isRequired: true);
-        var drain = CommandLine.Text(
-            "--drain", "FILTER", "The nodes to drain, as a filter of GET /v1/nodes, such as 'NodeClass == \"old\"'", isRequired: true);
-        var deadline = CommandLine.Text("--deadline", "DURATION", "The deadline of each drain (default: 1h)");
-        var ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running on the drained nodes");
-        var json = CommandLine.Switch("--json", "Print the full report as JSON");
-        var command = new Command(Name, About) { seed, drain, deadline, ignoreSystem, json };
-        command.SetAction(async (parsed, _) =>
+        var command = new Command(Name, About) { _seed, _drain, _deadline, _ignoreSystem, _runs, _version, _batchDuration, _json };
+        command.SetAction(async (parsed, cancellation) =>
         {
-            var rehearsal = new Rehearsal(parsed.GetRequiredValue(drain), parsed.GetValue(deadline), parsed.GetValue(ignoreSystem));
             try
             {
-                return await RehearseAsync(parsed.GetRequiredValue(seed), rehearsal, parsed.GetValue(json), output, errors);
+                return await RehearseAsync(parsed, cancellation);
             }
-            catch (SettingsException error)
+            catch (Exception error) when (error is SettingsException or NoProgressException)
             {
                 await errors.WriteLineAsync(error.Message);
                 return 1;
             }
         });
-        return CommandLine.RunAsync(command, args, output, errors);
+        return command;
     }
 
-    private static async Task<int> RehearseAsync(string seed, Rehearsal rehearsal, bool asJson, TextWriter output, TextWriter errors)
+    private async Task<int> RehearseAsync(ParseResult parsed, CancellationToken cancellation)
+    {
+        List<string> invalid = [];
+        var request = ReadRequest(parsed, invalid);
+        var batchDuration = ReadBatchDuration(parsed, invalid);
+        if (invalid.Count > 0)
+        {
+            return await FailAsync(invalid);
+        }
+
+        await using var server = await LoadAsync(parsed.GetRequiredValue(_seed), parsed.GetValue(_version));
+        if (!(await server.Cluster.SeedRehearsal.RunAsync(request, batchDuration, cancellation)).Succeeded(out var report, out var error))
+        {
+            return await FailAsync([error.Text]);
+        }
+
+        await output.WriteLineAsync(parsed.GetValue(_json) ? JsonSerializer.Serialize(report, ControlJson.Options) : Describe(report));
+        return report.Passed ? 0 : NotPassed;
+    }
+
+    private RehearseRequest ReadRequest(ParseResult parsed, List<string> invalid)
+    {
+        var request = new RehearseRequest
+        {
+            Filter = parsed.GetRequiredValue(_drain),
+            Deadline = parsed.GetValue(_deadline),
+            IgnoreSystemJobs = parsed.GetValue(_ignoreSystem),
+        };
+        var text = parsed.GetValue(_runs);
+        if (int.TryParse(text, CultureInfo.InvariantCulture, out var runs) && runs is >= 1 and <= RehearseRequest.MaxRuns)
+        {
+            request.Runs = runs;
+        }
+        else if (text is not null)
+        {
+            invalid.Add($"{_runs.Name}: '{text}' is not valid. Use a number from 1 to {RehearseRequest.MaxRuns}.");
+        }
+
+        invalid.AddRange(RehearseRequest.Rules.Validate(request).Errors.Select(error => error.ErrorMessage));
+        return request;
+    }
+
+    private TimeSpan? ReadBatchDuration(ParseResult parsed, List<string> invalid)
+    {
+        var text = parsed.GetValue(_batchDuration);
+        var duration = DurationText.Parse(text);
+        if (text is not null && duration is null)
+        {
+            invalid.Add($"{_batchDuration.Name}: '{text}' is not a valid duration. Use 30m or 2h.");
+        }
+
+        return duration;
+    }
+
+    private async Task<int> FailAsync(List<string> messages)
+    {
+        foreach (var message in messages)
+        {
+            await errors.WriteEscapedLineAsync(message);
+        }
+
+        return 1;
+    }
+
+    private static async Task<ServerApp> LoadAsync(string seed, string? version)
     {
         var settings = new ServerSettings
         {
@@ -61,45 +147,31 @@ internal static class RehearseCommand
             Seed = File.Exists(seed) ? Path.GetFullPath(seed) : seed,
             Clock = new ClockSettings { Mode = ClockMode.Manual },
             Log = new LogSettings { Level = LogDetail.Off },
+            Simulation = SeedRehearsal.Loading,
         };
-        await using var server = await ServerApp.StartAsync(settings);
-        using var handler = new SocketsHttpHandler { UseProxy = false };
-        using var client = new HttpClient(handler) { BaseAddress = server.Address, Timeout = Timeout.InfiniteTimeSpan };
-        // Jobs without allocations are placed first.
-        using var settled = await client.PostAsJsonAsync(new Uri("/_emulator/clock/advance", UriKind.Relative), new { By = "1m" });
-        using var response = await client.PostAsJsonAsync(new Uri("/_emulator/rehearse", UriKind.Relative), rehearsal);
-        var text = await response.Content.ReadAsStringAsync();
-        using var document = JsonDocument.Parse(text);
-        if (!response.IsSuccessStatusCode)
+        settings = settings with { NomadVersion = version ?? settings.NomadVersion };
+        var server = await ServerApp.StartAsync(settings);
+        if (server.Cluster.SeedRehearsal.LastDrainStart is not { } start || start <= settings.Clock.Start)
         {
-            foreach (var error in document.RootElement.GetProperty("Errors").EnumerateArray())
-            {
-                await errors.WriteEscapedLineAsync(error.ToString());
-            }
-
-            return 1;
+            return server;
         }
 
-        await output.WriteLineAsync(asJson ? text : Describe(document.RootElement));
-        return document.RootElement.GetProperty("Jobs").EnumerateArray().Any(IsShort) ? Unplaced : 0;
+        // A backup has the times of its drains. On an earlier clock, their deadlines would come after the end of the rehearsal.
+        await server.DisposeAsync();
+        return await ServerApp.StartAsync(settings with { Clock = settings.Clock with { Start = start } });
     }
 
-    private static bool IsShort(JsonElement job) => job.GetProperty("After").GetInt32() < job.GetProperty("Before").GetInt32();
-
-    private static string Describe(JsonElement report)
+    private static string Describe(RehearsalReport report)
     {
-        var nodes = report.GetProperty("Nodes").GetInt32();
-        var lines = new List<string>
-        {
-            $"{nodes} {(nodes == 1 ? "node" : "nodes")} drained in "
-                + $"{report.GetProperty("Duration")}{(report.GetProperty("Finished").GetBoolean() ? "" : " (not finished)")}",
-        };
-        lines.AddRange(JobTable.Format(report.GetProperty("Jobs").Deserialize<List<RehearsalJob>>()!));
-        lines.AddRange(report.GetProperty("Drains").EnumerateArray().Select(drain => PrintableText.Escape(
-            $"The drain of {drain.GetProperty("Name")} waits for {string.Join("; ", drain.GetProperty("WaitsFor").EnumerateArray())}.")));
-        return string.Join(Environment.NewLine, lines);
+        string[] lines =
+        [
+            $"{CountText.Of(report.Nodes, "node")} drained in {report.Duration}{(report.Finished ? "" : " (not finished)")}",
+            .. JobTable.Format(report.Jobs),
+            .. report.Drains.Select(drain =>
+                PrintableText.Escape($"The drain of {drain.Name} waits for {string.Join("; ", drain.WaitsFor)}.")),
+            report.Note,
+            report.Verdict,
+        ];
+        return string.Join(Environment.NewLine, lines.Where(line => line.Length > 0));
     }
-
-    /// <summary>The body of POST /_emulator/rehearse.</summary>
-    private sealed record Rehearsal(string Filter, string? Deadline, bool IgnoreSystemJobs);
 }

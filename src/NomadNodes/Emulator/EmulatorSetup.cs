@@ -14,6 +14,8 @@ internal static class EmulatorSetup
         .AddScoped<Fleet>()
         .AddScoped<PoolClutter>()
         .AddScoped<Rehearsal>()
+        .AddScoped<RehearsalSeries>()
+        .AddScoped<SeedRehearsal>()
         .AddScoped<SeedStart>()
         .AddScoped<ScriptTime>()
         .AddScoped<ScriptService>()

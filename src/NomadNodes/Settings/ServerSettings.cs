@@ -257,6 +257,12 @@ public sealed record SimulationSettings
 
     /// <summary>Gets the time for which an expired ACL token is kept. Nomad: the setting is acl_token_gc_threshold.</summary>
     public TimeSpan AclTokenGcThreshold { get; init; } = TimeSpan.FromHours(1);
+
+    /// <summary>Gets whether the periodic garbage collection is off. The verdict of a rehearsal needs all that has ended.</summary>
+    internal bool KeepsGarbage { get; init; }
+
+    /// <summary>Gets the batch jobs of a rehearsal whose tasks do not end after <see cref="BatchDuration"/>, or null.</summary>
+    internal IReadOnlySet<(string Namespace, string ID)>? EndlessJobs { get; init; }
 }
 
 /// <summary>The settings of the cluster's clock.</summary>

@@ -22,6 +22,11 @@ internal sealed class GarbageCollector(GarbageWriteService garbage, SimulationSe
 
     public async ValueTask<StepResult> StepAsync(SimulationContext context)
     {
+        if (settings.KeepsGarbage)
+        {
+            return StepResult.Idle;
+        }
+
         var now = context.Now;
         (_jobsDue, _othersDue) = (Within(_jobsDue, now, settings.JobGcInterval), Within(_othersDue, now, Interval));
         var kinds = (_jobsDue <= now ? GarbageKinds.Jobs : GarbageKinds.None)

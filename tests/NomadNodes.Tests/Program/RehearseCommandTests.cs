@@ -1,10 +1,13 @@
 using NomadNodes.Cli.Rehearse;
+using NomadNodes.Tests.Emulator.Rehearsals;
 using NomadNodes.Tests.Processes;
 
 namespace NomadNodes.Tests.Program;
 
 public sealed class RehearseCommandTests : IDisposable
 {
+    private const string MovesAtDeadline = """ "Migrate": {"MaxParallel": 0}, """;
+
     private readonly AgentDirectory _directory = new();
 
     [Fact]
@@ -52,6 +55,11 @@ public sealed class RehearseCommandTests : IDisposable
     [InlineData("Seed: .*no-such.json", "--seed", "no-such.json", "--drain", "Name == a")]
     [InlineData("Seed: ", "--seed=", "--drain", "Name == a")]
     [InlineData("^Filter: ", "--seed", "empty", "--drain", "Name == a")]
+    [InlineData("^Deadline: 'soon'", "--seed=demo", "--drain=Name == a", "--deadline=soon")]
+    [InlineData("^--runs: 'many' .* from 1 to 100", "--seed=demo", "--drain=Name == a", "--runs=many")]
+    [InlineData("^--runs: '101'", "--seed=demo", "--drain=Name == a", "--runs=101")]
+    [InlineData("NomadVersion: ", "--seed=demo", "--drain=Name == a", "--NomadVersion=0.1")]
+    [InlineData("^--Simulation:BatchDuration: '-1s'", "--seed=demo", "--drain=Name == a", "--Simulation:BatchDuration=-1s")]
     public async Task WrongArguments_AreReported(string pattern, params string[] args)
     {
         var (code, output, errors) = await RunAsync(args);
@@ -60,7 +68,73 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.Matches($"(?s){pattern}", errors);
     }
 
+    [Theory]
+    [InlineData(2, "the deadline would kill this batch work.*--Simulation:BatchDuration.*10 of 10 runs lost work")]
+    [InlineData(2, "^1 node drained in 48h.*the deadline would kill", "--deadline", "48h")]
+    [InlineData(2, @"^1 node drained in 24h0m0s \(not finished\).*10 of 10 runs did not finish", "--deadline", "0s")]
+    [InlineData(2, "the deadline would kill", "--Simulation:BatchDuration", "2h")]
+    [InlineData(0, "^1 node drained in 30s.*report +g +1 +0 +0 .*ends by itself", "--Simulation:BatchDuration", "30s")]
+    [InlineData(0, "report +g +1 +0 +1 .*start again.*passed in 3 runs", "--NomadVersion", "1.9.7", "--runs", "3")]
+    public async Task BatchWork_OfUnknownLength_KeepsRunning(int expected, string pattern, params string[] more)
+    {
+        var (code, output) = await RehearseAsync(new RehearsalSeed("ab").Job("report", "a", type: "batch").Json, more);
+
+        Assert.Matches($"(?s){pattern}", output);
+        Assert.Equal(expected, code);
+    }
+
+    [Theory]
+    [InlineData("b", "", 2)]
+    [InlineData("", """ "Periodic": {"Enabled": true, "SpecType": "cron", "Spec": "30 * * * *"}, """, 0)]
+    public async Task BatchWork_KeepsItsRoom_UnlessItIsLaunchedLater(string on, string periodic, int expected)
+    {
+        var seed = new RehearsalSeed("ab").Job("web", "a", 700, group: MovesAtDeadline).Job("report", on, 700, "batch", 1, periodic);
+
+        Assert.Equal(expected, (await RehearseAsync(seed.Json)).Code);
+    }
+
+    [Fact]
+    public async Task Jobs_WithoutAllocations_StartBeforeAnyTimePasses()
+    {
+        var seed = new RehearsalSeed("a").Job("brief", "a", type: "batch", config: "\"run_for\": \"100ms\",").Job("web", "", count: 1);
+
+        var (_, output) = await RehearseAsync(seed.Json);
+
+        Assert.Matches("(?s)^1 node drained in 1.3s.*web +g +1 +0 +0 .*brief +g +1 +0 +0 ", output);
+    }
+
+    [Fact]
+    public async Task Backup_WithADrainInProgress_ReachesItsDeadline()
+    {
+        await using var server =
+            await new RehearsalSeed("abc").Job("web", "a", 700).Job("db", "b", 700, group: MovesAtDeadline).StartAsync();
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "30h"}""");
+        await RehearsalSeed.DrainAsync(server, 'b', hours: 48);
+
+        var (code, output) = await RehearseAsync((await server.SendAsync("GET", "/_emulator/state")).Text);
+
+        Assert.Matches("db +g +1 +0 +0 .*an earlier drain", output);
+        Assert.Equal(2, code);
+    }
+
+    [Fact]
+    public async Task SameSeed_GivesTheSameReport()
+    {
+        var seed = RehearsalSeed.DecidedByChance.Job("unplaced", "", memory: 10, count: 7).Json;
+
+        Assert.Equal(await RehearseAsync(seed, "--json"), await RehearseAsync(seed, "--json"));
+    }
+
     public void Dispose() => _directory.Dispose();
+
+    private async Task<(int Code, string Output)> RehearseAsync(string seed, params string[] more)
+    {
+        var file = Path.Combine(_directory.Path, "cluster.json");
+        await File.WriteAllTextAsync(file, seed);
+        var (code, output, errors) = await RunAsync(["--seed", file, "--drain", "Name == a", .. more]);
+        Assert.Equal("", errors);
+        return (code, output);
+    }
 
     private static async Task<(int Code, string Output, string Errors)> RunAsync(params string[] args)
     {

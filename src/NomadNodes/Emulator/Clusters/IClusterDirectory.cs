@@ -26,7 +26,7 @@ internal interface IClusterDirectory
     Task<Outcome<Uri>> AddAsync(string name, NewClusterOptions options, string host);
 
     /// <summary>Runs a rehearsal in a temporary cluster, which is empty, has a manual clock, and gets no requests.</summary>
-    Task<RehearsalReport> RehearseAsync(DateTimeOffset start, Func<Rehearsal, Task<RehearsalReport>> run);
+    Task<RehearsalReport> RehearseAsync(DateTimeOffset start, SimulationSettings simulation, Func<Rehearsal, Task<RehearsalReport>> run);
 
     /// <summary>
     /// Removes a cluster after ending its blocking queries and event streams. If the request was sent to the same cluster, its response is

@@ -1,4 +1,3 @@
-using NomadNodes.Evaluations;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -7,14 +6,16 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Drains nodes in a temporary cluster with a manual clock, and reports from its history.</summary>
+/// <summary>One run of a rehearsal. It drains nodes in a temporary cluster with a manual clock.</summary>
 internal sealed class Rehearsal(
-    StateStore store, StateReplacer replacer, CurrentMode mode, NodeWriteService writes, ClockDriver driver, RunHistory history)
+    StateStore store, StateReplacer replacer, StepGate gate, NodeWriteService writes, ClockDriver driver, RunHistory history)
 {
-    private readonly HashSet<GroupKey> _groups = [];
     private readonly Dictionary<GroupKey, int> _running = [];
+    private readonly Dictionary<GroupKey, int> _mostServing = [];
     private readonly List<RehearsalStep> _timeline = [];
     private readonly DateTimeOffset _start = driver.Clock.GetUtcNow();
+
+    private TimeSpan Elapsed => driver.Clock.GetUtcNow() - _start;
 
     /// <param name="saved">The state to begin with.</param>
     /// <param name="nodes">The nodes to drain.</param>
@@ -24,122 +25,75 @@ internal sealed class Rehearsal(
     public async Task<RehearsalReport> RunAsync(
         NamedSnapshot saved, IReadOnlyList<Node> nodes, DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
     {
-        await replacer.RestoreAsync(saved with { Parts = saved.Parts.With(mode.Value with { UseJobTimes = true }) });
+        var mode = saved.Parts.Find<ClusterMode>()! with { Simulation = SimulationMode.Auto, Acl = false, UseJobTimes = true };
+        await replacer.RestoreAsync(saved with { Parts = saved.Parts.With(mode) });
         await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
-        var before = store.Current;
-        foreach (var node in nodes)
+        var work = new DisplacedWork(store.Current, nodes);
+        history.TakeBaseline(Observe);
+        await StartDrainsAsync(nodes, drain, cancellation);
+
+        var end = _start + longest;
+        await AdvanceUntilAsync(state => work.AreSelectedDrainsOver(state, end), end, cancellation);
+        var duration = Elapsed;
+        await AdvanceUntilAsync(state => work.AreAllDrainsOver(state, end), end, cancellation);
+        return Report(work, duration);
+    }
+
+    private async Task StartDrainsAsync(IReadOnlyList<Node> nodes, DrainSpec drain, CancellationToken cancellation)
+    {
+        // A step of the simulation between two of these writes would make the result depend on the speed of the machine.
+        using (await gate.EnterAsync(cancellation))
         {
-            foreach (var alloc in before.AllocsOnNode(UuidKey.Of(node.ID)))
+            foreach (var node in nodes)
             {
-                if (!alloc.IsTerminal)
-                {
-                    _groups.Add(GroupKey.Of(alloc));
-                }
+                await writes.DrainAsync(node.ID, new DrainChange(drain, MarkEligible: false, Meta: null, AccessorId: ""));
             }
         }
 
-        history.TakeBaseline(AddToTimeline);
-        foreach (var node in nodes)
-        {
-            await writes.DrainAsync(node.ID, new DrainChange(drain, MarkEligible: false, Meta: null, AccessorId: ""));
-        }
-
         await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
-        while (!IsOver(nodes) && driver.Clock.NextDue is { } next && next - _start <= longest)
+    }
+
+    private async Task AdvanceUntilAsync(Predicate<Snapshot> isOver, DateTimeOffset end, CancellationToken cancellation)
+    {
+        while (driver.Clock.GetUtcNow() < end && !isOver(store.Current))
         {
+            var next = driver.Clock.NextDue is { } due && due < end ? due : end;
             if (!(await driver.AdvanceAsync(next - driver.Clock.GetUtcNow(), cancellation)).Succeeded(out _, out _))
             {
                 // The clock cannot go that far, or the server is stopping.
-                break;
+                return;
             }
         }
-
-        return Report(nodes);
     }
 
-    private TimeSpan Elapsed => driver.Clock.GetUtcNow() - _start;
-
-    private bool IsDraining(Node node) => store.Current.Nodes.Find(UuidKey.Of(node.ID))?.Record.DrainStrategy is not null;
-
-    /// <summary>The drains have ended, and what they moved runs again or has no place.</summary>
-    private bool IsOver(IReadOnlyList<Node> nodes) => !nodes.Any(IsDraining) && _groups.All(IsSettled);
-
-    /// <summary>No evaluation waits, and no allocation is starting or stopping.</summary>
-    private bool IsSettled(GroupKey key)
-    {
-        var (state, job) = (store.Current, new JobKey(key.Namespace, key.JobID));
-        return state.EvalsOfJob(job).All(eval => eval.Status != EvalStatus.Pending)
-            && !state.AllocsOfJob(job).Any(alloc =>
-                alloc.TaskGroup == key.TaskGroup
-                && !alloc.IsClientTerminal
-                && (alloc.IsServerTerminal || alloc.ClientStatus == AllocClientStatus.Pending));
-    }
-
-    private void AddToTimeline(GroupHistory group, DateTimeOffset time)
+    // All groups are recorded, because an eviction can bring any of them into the report.
+    private void Observe(GroupHistory group, DateTimeOffset time)
     {
         var (key, running) = (group.Key, group.Course.Running);
-        if (_groups.Contains(key) && _running.GetValueOrDefault(key, -1) != running)
+        _mostServing[key] = Math.Max(_mostServing.GetValueOrDefault(key), group.Running);
+        if (_running.GetValueOrDefault(key, -1) != running)
         {
             _running[key] = running;
             _timeline.Add(new RehearsalStep(DurationText.Of(time - _start), key.Namespace, key.JobID, key.TaskGroup, running));
         }
     }
 
-    private RehearsalReport Report(IReadOnlyList<Node> nodes)
+    private RehearsalReport Report(DisplacedWork work, TimeSpan duration)
     {
-        var jobs = history.Read().Groups
-            .Where(group => _groups.Contains(new GroupKey(group.Namespace, group.JobID, group.TaskGroup)))
-            .Select(group => RehearsalJob.Of(group, store.Current));
-        var rehearsed = nodes.Select(node => node.ID).ToHashSet();
-        List<DrainView> open = [.. DrainView.AllOf(store.Current).Where(drain => rehearsed.Contains(drain.ID))];
-        return new RehearsalReport(nodes.Count, open.Count == 0, DurationText.Of(Elapsed), [.. jobs], [.. _timeline], open);
+        var state = store.Current;
+        var groups = work.GroupsIn(state);
+        var jobs =
+            from view in history.Read().Groups
+            let key = new GroupKey(view.Namespace, view.JobID, view.TaskGroup)
+            where groups.Contains(key)
+            select new GroupVerdict(work, state, key).AddTo(RehearsalJob.Of(view, state), _mostServing[key]);
+        var open = DrainView.AllOf(state);
+        return new RehearsalReport(
+            work.SelectedNodes.Count,
+            Finished: !open.Any(drain => work.SelectedNodes.Contains(drain.ID)),
+            DurationText.Of(duration),
+            [.. jobs.OrderByDescending(job => job.Lost > 0)],
+            _timeline.FindAll(step => groups.Contains(new GroupKey(step.Namespace, step.JobID, step.TaskGroup))),
+            [.. open.OrderByDescending(drain => work.SelectedNodes.Contains(drain.ID))]);
     }
 }
-
-/// <summary>The result of a rehearsal.</summary>
-/// <param name="Nodes">The number of drained nodes.</param>
-/// <param name="Finished">Whether all drains ended within the time limit.</param>
-/// <param name="Duration">The time that it took on the cluster's clock.</param>
-/// <param name="Jobs">The task groups that had allocations on the nodes.</param>
-/// <param name="Timeline">Each change of a group's number of running allocations.</param>
-/// <param name="Drains">The drains that have not ended, and what they wait for.</param>
-internal sealed record RehearsalReport(
-    int Nodes,
-    bool Finished,
-    string Duration,
-    IReadOnlyList<RehearsalJob> Jobs,
-    IReadOnlyList<RehearsalStep> Timeline,
-    IReadOnlyList<DrainView> Drains);
-
-/// <summary>A task group during the rehearsal.</summary>
-/// <param name="Namespace">The job's namespace.</param>
-/// <param name="JobID">The job's ID.</param>
-/// <param name="TaskGroup">The group's name.</param>
-/// <param name="Before">The number of allocations that ran before the drain.</param>
-/// <param name="Lowest">The lowest number that ran at any time.</param>
-/// <param name="After">The number that ran at the end.</param>
-/// <param name="TimeBelow">For how long fewer allocations ran than before.</param>
-/// <param name="Unplaced">Why allocations found no node; empty if all did.</param>
-internal sealed record RehearsalJob(
-    string Namespace, string JobID, string TaskGroup, int Before, int Lowest, int After, string TimeBelow, string Unplaced)
-{
-    public static RehearsalJob Of(GroupView group, Snapshot state) => new(
-        group.Namespace,
-        group.JobID,
-        group.TaskGroup,
-        group.Course.Before,
-        group.Course.Lowest,
-        After: group.Course.Running,
-        DurationText.Of(group.Course.TimeBelow),
-        JobWaits.FailureOf(state, new JobKey(group.Namespace, group.JobID), group.TaskGroup) is { } failure
-            ? PlacementFailure.Describe(failure)
-            : "");
-}
-
-/// <summary>A change of the number of running allocations.</summary>
-/// <param name="After">The time since the start of the drain.</param>
-/// <param name="Namespace">The job's namespace.</param>
-/// <param name="JobID">The job's ID.</param>
-/// <param name="TaskGroup">The group's name.</param>
-/// <param name="Running">The number of running allocations.</param>
-internal sealed record RehearsalStep(string After, string Namespace, string JobID, string TaskGroup, int Running);

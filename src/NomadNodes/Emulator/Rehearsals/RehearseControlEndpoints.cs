@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
-using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
@@ -15,25 +15,16 @@ internal static class RehearseControlEndpoints
 
     private static async Task<ControlResult<RehearsalReport>> RehearseAsync(
         ControlBody<RehearseRequest> body,
-        StateReplacer replacer,
-        IClusterDirectory clusters,
+        RehearsalSeries series,
+        SimulationSettings simulation,
         ClusterLifetime lifetime,
         CancellationToken aborted)
     {
-        var request = body.Value;
-        // The rehearsal uses only this state, because the cluster can change in the meantime.
-        var saved = await replacer.CaptureAsync("rehearsal");
-        if (!request.Select(saved.State).Succeeded(out var nodes, out var error))
-        {
-            return error;
-        }
-
-        var drain = new DrainSpec(request.DeadlineNanoseconds, request.IgnoreSystemJobs);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         try
         {
-            return await clusters.RehearseAsync(
-                saved.Parts.Time!.Value, rehearsal => rehearsal.RunAsync(saved, nodes, drain, request.ParsedLongest, ending.Token));
+            var outcome = await series.RunAsync(body.Value, simulation, keepsBatchRunning: false, ending.Token);
+            return outcome.Succeeded(out var report, out var error) ? report : error;
         }
         catch (OperationCanceledException) when (!aborted.IsCancellationRequested)
         {

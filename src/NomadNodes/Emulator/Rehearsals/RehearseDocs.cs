@@ -12,23 +12,30 @@ internal static class RehearseDocs
         new BodyDoc(
             "The body selects the nodes with a filter or by their IDs, and has the options of the drain.",
             new Example(
-                """{"Filter": "NodePool == \"prod-eng\"", "Deadline": "1h", "IgnoreSystemJobs": false, "Longest": "24h"}""",
+                """{"Filter": "NodePool == \"prod-eng\"", "Deadline": "1h", "IgnoreSystemJobs": false, "Longest": "24h", "Runs": 10}""",
                 typeof(RehearseRequest))),
         ControlDocs.Response("The report.", new Example(
-            """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": ""}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}], "Drains": []}""",
+            """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": "", "Lost": 0, "Reason": ""}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}], "Drains": [], "Passed": true, "Runs": 10, "RunsWithLoss": 0, "Verdict": "The rehearsal passed in 10 runs.", "Note": ""}""",
             typeof(RehearsalReport))),
         "Filter: selects no node.") with
     {
         Details = """
             * `Filter` selects the nodes with a [filter](filter-language.md), as in `GET /v1/nodes`. Alternatively, `Nodes` lists their full
               IDs. The example shows the defaults of the other fields.
-            * The clients of the copy obey the [times in the jobs](clients.md#times). The rehearsal finishes when the drains are complete
-              and their allocations are running again, or when `Longest` has passed on the clock of the copy.
+            * `Runs` is at most 100. Above 100 selected nodes, its default is 1. The report shows the worst run: an unfinished one, or else
+              the first that loses most. `RunsWithLoss` counts the runs that lost work.
+            * `Passed` is true if each run has finished without a loss. `Verdict` has the result in words.
+            * The copy has the cluster's version and edition, and its clients obey the [times in the jobs](clients.md#times). Batch work of
+              unknown length ends after `Simulation:BatchDuration`, and `Note` says so.
+            * A run ends when all drains are complete, including earlier ones, and their allocations run again or have no place. It also
+              ends when `Longest` has passed on the clock of the copy. `Drains` lists the drains that are then still in progress.
+              `Finished` and `Duration` concern only the selected nodes.
             * `Before`, `Lowest` and `After` count running allocations, including those that are stopping. `TimeBelow` is how long the group
-              had fewer of them than before.
-            * `Unplaced` is the reason why allocations could not be placed. `Drains` lists the drains that are still in progress.
+              had fewer of them than before, until the end of the run.
+            * `Lost` counts the [lost allocations](commands.md#the-verdict) of a group, and groups with a loss come first. `Reason` explains
+              the loss, or why a change is none. `Unplaced` is the reason why allocations could not be placed.
 
-            The command [`nomadnodes rehearse`](commands.md#nomadnodes-rehearse) does the same without a running server.
+            The command [`nomadnodes rehearse`](commands.md#nomadnodes-rehearse) rehearses without a running server.
             """,
     };
 }

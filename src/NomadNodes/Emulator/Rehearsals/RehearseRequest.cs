@@ -9,6 +9,12 @@ namespace NomadNodes.Emulator;
 /// <summary>Body of POST /_emulator/rehearse.</summary>
 internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
 {
+    public const int DefaultRuns = 10;
+    public const int MaxRuns = 100;
+
+    /// <summary>Above this number of selected nodes, a run takes so long that there is only one by default.</summary>
+    public const int ManyNodes = 100;
+
     private const string Hour = "1h";
     private const string Day = "24h";
 
@@ -30,19 +36,24 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
     [Duration]
     public string? Longest { get; set; }
 
+    /// <summary>The number of runs, each with another random seed.</summary>
+    public int? Runs { get; set; }
+
     internal long DeadlineNanoseconds => DurationText.ParseNanoseconds(Deadline ?? Hour)!.Value;
 
     internal TimeSpan ParsedLongest => DurationText.Parse(Longest ?? Day)!.Value;
 
+    internal int RunsFor(int nodes) => Runs ?? (nodes > ManyNodes ? 1 : DefaultRuns);
+
     /// <summary>Finds the nodes.</summary>
     internal Outcome<IReadOnlyList<Node>> Select(Snapshot state)
     {
-        if (Nodes is not null)
+        if (Nodes is { Count: > 0 })
         {
             var found = Nodes.Select(id => UuidKey.OfOrNull(id) is { } key ? state.Nodes.Find(key)?.Record : null).ToList();
             var missing = found.IndexOf(null);
             return missing < 0
-                ? found.OfType<Node>().ToList()
+                ? found.OfType<Node>().DistinctBy(node => node.ID).ToList()
                 : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
         }
 
@@ -85,6 +96,9 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
                 .WithMessage(
                     $"Longest: '{{PropertyValue}}' is not a valid duration. "
                         + $"Use 24h, for example, and at most {ClockDriver.Longest.TotalHours}h.");
+            RuleFor(request => request.Runs)
+                .InclusiveBetween(1, MaxRuns)
+                .WithMessage($"Runs: {{PropertyValue}} is not valid. Use a number from 1 to {MaxRuns}.");
         }
 
         private static bool IsDuration(string? text) => text is null || DurationText.Parse(text) is not null;

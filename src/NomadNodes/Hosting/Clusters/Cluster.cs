@@ -25,6 +25,8 @@ internal sealed class Cluster : IAsyncDisposable
     /// <exception cref="ObjectDisposedException">The cluster has ended.</exception>
     public ScriptService Scripts => Get<ScriptService>();
 
+    public SeedRehearsal SeedRehearsal => Get<SeedRehearsal>();
+
     /// <summary>Opens the state and starts the simulation.</summary>
     /// <exception cref="Storage.StorageException">The data directory cannot be used.</exception>
     /// <exception cref="Settings.SettingsException">The seed is not valid.</exception>

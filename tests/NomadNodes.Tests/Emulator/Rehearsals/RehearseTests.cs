@@ -58,6 +58,8 @@ public sealed class RehearseTests
     [InlineData("""{"Filter": "Drain == maybe"}""", "Filter: failed to read result page")]
     [InlineData("""{"Nodes": ["x"]}""", "Nodes[0]: the node 'x' does not exist.")]
     [InlineData("""{"Filter": "Name == a", "Deadline": "soon"}""", "Deadline: 'soon' is not a valid duration.")]
+    [InlineData("""{"Filter": "Name == a", "Runs": 0}""", "Runs: 0 is not valid. Use a number from 1 to 100.")]
+    [InlineData("""{"Filter": "Name == a", "Runs": 101}""", "Runs: 101 is not valid.")]
     [InlineData(
         """{"Filter": "Name == a", "Longest": "2562047h"}""",
         "Longest: '2562047h' is not a valid duration. Use 24h, for example, and at most 87840h.")]
