@@ -48,7 +48,12 @@ internal sealed class ClusterFeed(
             Cluster = IfChanged(
                 "cluster",
                 new FeedCluster(
-                    ProductVersion.Text, NameOf(mode.Edition), NameOf(mode.Simulation), mode.Acl, settings.Http.MaxConnectionsPerClient)),
+                    ProductVersion.Text,
+                    NameOf(mode.Edition),
+                    NameOf(mode.Simulation),
+                    mode.Acl,
+                    settings.Http.MaxConnectionsPerClient,
+                    FiltersHaveNil: !mode.Version.Api.Has(VersionRules.FilterHasNoIsNil))),
             Clock = ReadClock(),
             Nodes = OrNull(nodes.Take(RowsInLine)),
             RemovedNodes = OrNull(removedNodes),

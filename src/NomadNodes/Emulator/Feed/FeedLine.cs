@@ -60,7 +60,9 @@ internal sealed record FeedLine
 }
 
 /// <summary>The cluster's mode, as GET /_emulator shows it, and its limit for connections; 0 if there is none.</summary>
-internal sealed record FeedCluster(string Version, string Edition, string Simulation, bool Acl, long MaxConnectionsPerClient);
+/// <param name="FiltersHaveNil">Whether the filters of the emulated version have the operator <c>is nil</c>.</param>
+internal sealed record FeedCluster(
+    string Version, string Edition, string Simulation, bool Acl, long MaxConnectionsPerClient, bool FiltersHaveNil);
 
 /// <summary>The cluster's clock.</summary>
 /// <param name="Mode">real, scaled or manual.</param>

@@ -16,7 +16,7 @@ import { request } from "./api.js";
 export const model = {
   isConnected: false,
   index: 0,
-  /** @type {{Version: string, Edition: string, Simulation: string, Acl: boolean, MaxConnectionsPerClient: number} | null} */ cluster: null,
+  /** @type {{Version: string, Edition: string, Simulation: string, Acl: boolean, MaxConnectionsPerClient: number, FiltersHaveNil: boolean} | null} */ cluster: null,
   /** @type {Clock | null} */ clock: null,
   /** When the clock was read, in the page's own time. */ clockReadAt: 0,
   /** @type {Map<string, FeedNode>} */ nodes: new Map(),

@@ -11,6 +11,7 @@ import { html, render } from "./html.js";
 import { addNodes, confirmDown, confirmRemoval } from "./node-forms.js";
 import { findPools } from "./pools.js";
 import { rehearse } from "./rehearse.js";
+import { stateFilter } from "./state-filter.js";
 import { plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
@@ -26,17 +27,11 @@ const spaceOfHeading = 45;
 const mostValues = 12;
 
 /** The filter of Nomad's API that selects the same nodes. */
-const expressions = /** @type {Record<string, string>} */ ({
-  ready: `Status == "ready" and SchedulingEligibility == "eligible"`,
-  ineligible: `Status == "ready" and SchedulingEligibility == "ineligible" and DrainStrategy is nil`,
-  draining: `Status == "ready" and DrainStrategy is not nil`,
-});
-
 function expression() {
   const parts = [];
   for (const facet of facetNames) {
     const value = get(facet);
-    if (value) parts.push(facet === "State" ? expressions[value] ?? `Status == ${JSON.stringify(value)}` : `${facet} == ${JSON.stringify(value)}`);
+    if (value) parts.push(facet === "State" ? stateFilter(value) : `${facet} == ${JSON.stringify(value)}`);
   }
   const text = get("find");
   if (text) parts.push(`(Name contains ${JSON.stringify(text)} or ID contains ${JSON.stringify(text)} or NodePool contains ${JSON.stringify(text)})`);

@@ -52,6 +52,29 @@ const pathOf = job => `/v1/job/${encodeURIComponent(job.ID)}`;
 /** @param {Job} job */
 const inNamespace = job => `namespace=${encodeURIComponent(job.Namespace)}`;
 
+/**
+ * Changes the counts that the user has edited, in the job's newest version. The scale endpoint would not do for several groups: it takes
+ * one, and the deployment of that change blocks the next.
+ * @param {Job} job @returns {Promise<void>}
+ */
+async function scale(job) {
+  /** @type {() => Promise<{JobModifyIndex: number, TaskGroups: {Name: string, Count: number}[]}>} */
+  const read = () => json(`${pathOf(job)}?${inNamespace(job)}`);
+  const shown = (await read()).TaskGroups;
+  const fields = shown.map(({ Name, Count }) => html`<label>${Name}, at present ${Count} <input type="number" min="0" name="${Name}" value="${Count}" required></label>`);
+  await ask(`Scale ${jobName(job)}`, html`${fields}`, "Scale", async form => {
+    const edited = shown.filter(({ Name, Count }) => Number(form[Name]) !== Count);
+    if (edited.length === 0) return true;
+    const newest = await read();
+    for (const { Name } of edited) {
+      const group = newest.TaskGroups.find(one => one.Name === Name);
+      if (!group) throw new Error(`The group ${Name} was removed from the job.`);
+      group.Count = Number(form[Name]);
+    }
+    return act("PUT", `/v1/jobs?${inNamespace(job)}`, { Job: newest, EnforceIndex: true, JobModifyIndex: newest.JobModifyIndex });
+  });
+}
+
 /** @param {Job} job */
 const statusOf = job => job.Stop ? "stopped" : job.Status;
 
@@ -139,14 +162,7 @@ customElements.define("nn-jobs", class extends HTMLElement {
         await confirm(`Fail ${jobName(job)} on this node`, `Ends ${plural(ended.length, "allocation")} of ${jobs} with the status failed.`, "Fail", fail);
         break;
       }
-      case "scale": {
-        const full = await json(`${pathOf(job)}?${inNamespace(job)}`);
-        const form = await ask(`Scale ${jobName(job)}`, html`${full.TaskGroups.map((/** @type {any} */ group) => html`<label>${group.Name}, at present ${group.Count} <input type="number" min="0" name="${group.Name}" value="${group.Count}" required></label>`)}`, "Scale");
-        if (!form) break;
-        for (const group of full.TaskGroups) group.Count = Number(form[group.Name]);
-        await act("PUT", `/v1/jobs?${inNamespace(job)}`, { Job: full });
-        break;
-      }
+      case "scale": await scale(job); break;
       case "place": {
         const nodes = [...model.nodes.values()].filter(node => node.State === "ready").slice(0, 500);
         const form = await ask(`Place an allocation of ${jobName(job)}`, html`<p>Without the scheduler, even if the node has no room.</p>

@@ -1,6 +1,6 @@
 // @ts-check
 // The dialogs that add and reboot nodes, and the questions before nodes or their allocations are lost.
-import { act } from "./api.js";
+import { act, json } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html } from "./html.js";
@@ -73,6 +73,11 @@ export const confirmDown = async nodes => nodes.every(node => node.Allocs === 0)
 export async function forceDrain(id) {
   const drain = model.drains.find(({ ID }) => ID === id);
   const text = `Stops ${plural(drain?.Remaining ?? 0, "allocation")} at once, without waiting for replacements.`;
-  const force = () => act("PUT", `/v1/node/${id}/drain`, { DrainSpec: { Deadline: -1 } });
+  const force = async () => {
+    const { DrainStrategy } = await json(`/v1/node/${id}`);
+    // The request would start a new drain.
+    if (!DrainStrategy) throw new Error("The drain has already ended.");
+    return act("PUT", `/v1/node/${id}/drain`, { DrainSpec: { Deadline: -1, IgnoreSystemJobs: DrainStrategy.IgnoreSystemJobs } });
+  };
   await confirm(`Force the drain of ${drain?.Name ?? "this node"}`, text, "Force", force);
 }

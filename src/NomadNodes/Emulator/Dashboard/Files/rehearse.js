@@ -5,9 +5,9 @@ import { ask, show } from "./dialog.js";
 import { html } from "./html.js";
 import { durationText, nanoseconds, plural } from "./text.js";
 
-/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Unplaced: string}} GroupReport */
+/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Lost: number, Reason: string}} GroupReport */
 /** @typedef {{After: string, Namespace: string, JobID: string, TaskGroup: string, Running: number}} Step */
-/** @typedef {{Nodes: number, Finished: boolean, Duration: string, Jobs: GroupReport[], Timeline: Step[], Drains: {Name: string, WaitsFor: string[]}[]}} Report */
+/** @typedef {{Nodes: number, Finished: boolean, Duration: string, Jobs: GroupReport[], Timeline: Step[], Drains: {Name: string, WaitsFor: string[]}[], Passed: boolean, Verdict: string, Note: string}} Report */
 
 const mostRows = 40;
 
@@ -22,33 +22,35 @@ export async function rehearse(selection) {
   if (report) show("Rehearsal", view(report));
 }
 
-/** @param {GroupReport} job */
-const isLost = job => job.After < job.Before && job.Unplaced !== "";
-
 /** @param {string} text A duration of Go. */
 const seconds = text => (nanoseconds(text) ?? 0) / 1e9;
 
 /** @param {Report} report */
 function view(report) {
-  const hurt = report.Jobs.filter(job => job.Lowest < job.Before);
-  // A system job ends with its node, without a reason to report.
-  const lost = report.Jobs.filter(isLost);
+  const lost = report.Jobs.filter(job => job.Lost > 0);
+  const recovered = report.Jobs.filter(job => job.Lost === 0 && job.Lowest < job.Before && job.After >= job.Before);
+  // The server lists the losses first, and none of them is cut off.
+  const rows = report.Jobs.slice(0, Math.max(mostRows, lost.length));
   return html`
+    <p><b class="${!report.Passed && "failed"}">${report.Verdict}</b></p>
     <p>${report.Finished ? html`Draining ${plural(report.Nodes, "node")} takes <b>${durationText(seconds(report.Duration))}</b>.` : html`The drain of ${plural(report.Nodes, "node")} has <b>not ended</b> after ${durationText(seconds(report.Duration))}.`}
-      ${report.Jobs.length === 0 ? "No allocations run on them." : hurt.length === 0 ? "Every task group keeps all of its instances." : `${plural(hurt.length, "task group")} ran with fewer instances for a time.`}
-      ${lost.length > 0 && html`<b class="failed">${plural(lost.length, "task group")} did not find a place for all.</b>`}</p>
+      ${report.Jobs.length === 0 && "No allocations run on them."}
+      ${lost.length > 0 && `${plural(lost.length, "task group")} lost work.`}
+      ${recovered.length > 0 && `${plural(recovered.length, "task group")} ran with fewer instances for a time.`}</p>
+    ${report.Note && html`<p class="hint">${report.Note}</p>`}
     ${report.Drains.slice(0, mostRows).map(drain => html`<p class="hint">The drain of ${drain.Name} waits for ${drain.WaitsFor.join("; ")}.</p>`)}
     ${report.Jobs.length > 0 && html`<table class="card"><thead><tr><th>Job</th><th>Group</th><th class="number">Before</th><th class="number">Lowest</th><th class="number">After</th><th class="number">Time below</th><th class="wide">Instances over time</th></tr></thead>
-    <tbody>${report.Jobs.slice(0, mostRows).map(job => html`<tr class="${isLost(job) && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
-      <td class="number" data-label="below for">${job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Unplaced}</td></tr>`)}</tbody></table>`}
-    ${report.Jobs.length > mostRows && html`<p>${plural(report.Jobs.length - mostRows, "more group")} in the response of the command.</p>`}`;
+    <tbody>${rows.map(job => html`<tr class="${job.Lost > 0 && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
+      <td class="number" data-label="below for">${job.After < job.Before ? "to the end" : job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Reason}</td></tr>`)}</tbody></table>`}
+    ${report.Jobs.length > rows.length && html`<p>${plural(report.Jobs.length - rows.length, "more group")} in the response of the command.</p>`}`;
 }
 
 /** The number of running instances as a line of steps. @param {Report} report @param {GroupReport} job */
 function chart(report, job) {
   // The margins show the numbers before and after the drain.
   const [width, height, margin] = [240, 32, 20];
-  const end = Math.max(seconds(report.Duration), 0.001);
+  // Earlier drains can outlast those of the selected nodes.
+  const end = Math.max(seconds(report.Duration), seconds(report.Timeline.at(-1)?.After ?? "0s"), 0.001);
   const steps = report.Timeline.filter(step => step.JobID === job.JobID && step.TaskGroup === job.TaskGroup && step.Namespace === job.Namespace);
   const most = Math.max(1, ...steps.map(step => step.Running));
   const y = (/** @type {number} */ running) => (height - 2 - (height - 4) * running / most).toFixed(1);
