@@ -36,9 +36,11 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
     private static string Listing(string title, IEnumerable<string> names) =>
         string.Join(", ", names.Order(StringComparer.Ordinal)) is { Length: > 0 } list ? $" {title}: {list}." : "";
 
-    private static string NameOf(RemoteJob remote) => remote.Job.Text("Namespace") is not ("" or Namespace.Default) and var name
-        ? $"'{remote.Job.Text("ID")}' of the namespace '{name}'"
-        : $"'{remote.Job.Text("ID")}'";
+    private static string NameOf(RemoteJob remote)
+    {
+        var job = remote.Job.JobKeyIn("ID");
+        return job.Namespace == Namespace.Default ? $"'{job.ID}'" : $"'{job.ID}' of the namespace '{job.Namespace}'";
+    }
 
     private static string DescribeDifferences(JsonObject seed, IReadOnlyList<RemoteJob> jobs)
     {
@@ -46,15 +48,19 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
         var paused = seed[nameof(StateDocument.SchedulerConfiguration)].IsTrue("PauseEvalBroker")
             ? " The scheduler is paused (PauseEvalBroker), so the copy places nothing."
             : "";
-        var batch = jobs.Count(job => job.HasUnknownLength) is > 0 and var count
+        var count = jobs.Count(job => job.HasUnknownLength);
+        var batch = count > 0
             ? $" The length of {CountText.Of(count, "batch job")} is unknown. "
                 + "To keep such work running, start the server with a long --Simulation:BatchDuration, such as 24h."
             : "";
-        return Listing("The copy lacks the unfinished or failed rollouts of these jobs", jobs.Where(job => job.IsInRollout).Select(NameOf))
+        return Listing("The copy lacks the unfinished or failed rollouts of these jobs", NamesOf(job => job.IsInRollout))
+            + Listing("The copy can replace or give up the stopped work of these jobs sooner", NamesOf(job => job.WaitsWithStoppedWork))
             + Listing("These disconnected nodes never go down in the copy", disconnected.Select(node => $"'{node.Text("Name")}'"))
-            + Listing("The unknown allocations of these jobs never expire", jobs.Where(job => job.HasUnknownWork).Select(NameOf))
+            + Listing("The unknown allocations of these jobs never expire", NamesOf(job => job.HasUnknownWork))
             + paused
             + batch;
+
+        IEnumerable<string> NamesOf(Func<RemoteJob, bool> differs) => jobs.Where(differs).Select(NameOf);
     }
 
     private string DescribeContent(JsonObject seed, int redactedValues)

@@ -34,6 +34,15 @@ internal sealed record RemoteJob(
         || Deployments.Where(IsOfThisVersion).MaxBy(deployment => deployment.Number("CreateIndex")).Text("Status")
             is not ("" or DeploymentStatus.Successful or DeploymentStatus.Cancelled);
 
+    /// <summary>
+    /// Gets whether the evaluation at the start of the copy can change the counts. Nomad: depending on the version, the next evaluation
+    /// replaces stopped batch work, or takes it for finished.
+    /// </summary>
+    public bool WaitsWithStoppedWork =>
+        Job.Text("Type") == JobType.Batch
+        && IsWaiting
+        && Job.Items("TaskGroups").SelectMany(AllocationsOf).Any(alloc => alloc.Text("DesiredStatus") == AllocDesiredStatus.Stop);
+
     public bool HasUnknownWork => Allocs.Any(alloc => IsLive(alloc) && alloc.Text("ClientStatus") == AllocClientStatus.Unknown);
 
     /// <summary>Gets whether the setting Simulation:BatchDuration decides when the job ends in a copy.</summary>

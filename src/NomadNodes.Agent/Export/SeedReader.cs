@@ -127,7 +127,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
     /// <summary>Nomad: 0 means no deadline, and a negative one forces the drain.</summary>
     private long RemainingDeadline(JsonObject drain)
     {
-        if (drain.Number("Deadline") is <= 0 and var deadline)
+        var deadline = drain.Number("Deadline");
+        if (deadline <= 0)
         {
             return deadline;
         }
