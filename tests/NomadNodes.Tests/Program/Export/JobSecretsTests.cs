@@ -19,6 +19,8 @@ public sealed class JobSecretsTests
     [InlineData("""{"Config":{"Volumes":{"credentials":{"user":"u"}}}}""")]
     [InlineData("""{"Secrets":[{"Name":"db","Provider":"vault","Config":{"token":"x"}}]}""")]
     [InlineData("""{"Scaling":{"Policy":{"check":[{"token-rate":[{"query":"q","api_key":"x"}]}]}}}""")]
+    [InlineData("""{"Config":{"auth":[{"password":1234}]}}""")]
+    [InlineData("""{"Config":{"port":80,"api_key":1234}}""")]
     public void Redact_TakesTheValueOut(string job)
     {
         var (text, count) = Redacted(job, keeps: false);
@@ -33,6 +35,7 @@ public sealed class JobSecretsTests
     [InlineData("""{"Services":[{"TaggedAddresses":{"token_lan":"10.0.0.1"}}]}""", false)]
     [InlineData("""{"Proxy":{"EnvoyGatewayBindAddresses":{"auth":{"Address":"0.0.0.0"}}}}""", false)]
     [InlineData("""{"Env":{"A":"b"}}""", true)]
+    [InlineData("""{"Resources":{"SecretsMB":8},"Config":{"port":80,"use_token":true}}""", false)]
     public void Redact_LeavesTheJob_IfThereIsNothingToHide(string job, bool keeps) => Assert.Equal((job, 0), Redacted(job, keeps));
 
     [Theory]
