@@ -115,6 +115,21 @@ public sealed class FilledNodeApiTests
     }
 
     [Fact]
+    public async Task SecondRegistration_IsNoChange()
+    {
+        await using var server = await StartAsync();
+        await AddNodeAsync(server);
+        var first = Stored();
+        await AdvanceAsync(server, "1m");
+
+        await AddNodeAsync(server);
+
+        Assert.False(NodeDifference.RequiresEvaluations(first, Stored()));
+
+        Node Stored() => server.Cluster.Store.Current.Nodes.Find(UuidKey.Of(TestServer.NodeId))!.Record;
+    }
+
+    [Fact]
     public async Task ChangedMetadata_MovesStatusUpdatedAt()
     {
         await using var server = await StartAsync();
