@@ -13,7 +13,7 @@ internal static class CommandEnvironment
     /// <summary>Returns the changes of the environment. Null removes a variable.</summary>
     public static async Task<Dictionary<string, string?>> CreateAsync(ServerApp server)
     {
-        var address = server.Cluster.Get<ServerAddress>().For("127.0.0.1");
+        var address = server.Cluster.Get<ServerAddress>().Callable;
         var changes = new Dictionary<string, string?>
         {
             ["NOMAD_ADDR"] = address.GetLeftPart(UriPartial.Authority),

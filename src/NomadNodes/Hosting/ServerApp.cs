@@ -22,8 +22,7 @@ public sealed class ServerApp : IAsyncDisposable
         Settings = settings;
         var address = host.Services.GetRequiredService<ServerAddress>();
         Address = address.Value;
-        // A server that listens on [::] also accepts IPv4, and containers often have no IPv6.
-        ClientAddress = address.For("127.0.0.1");
+        ClientAddress = address.Callable;
         IsFromSeed = Cluster.Get<StateOpener>().IsFromSeed;
     }
 

@@ -103,6 +103,9 @@ internal sealed class ServerAddress(IServer server, ListenerOptions listener)
         }
     }
 
+    /// <summary>Gets the address for local clients. A server on [::] also accepts IPv4, and containers often have no IPv6.</summary>
+    public Uri Callable => For("127.0.0.1");
+
     /// <summary>Gets the address for clients. If the server listens on all addresses, it has the given host name.</summary>
     public Uri For(string host) =>
         IPAddress.TryParse(Value.Host.Trim('[', ']'), out var ip) && (ip.Equals(IPAddress.Any) || ip.Equals(IPAddress.IPv6Any))
