@@ -68,6 +68,20 @@ public sealed class ServicesApiTests : IAsyncLifetime
         Assert.Equal("[]", (await _server.SendAsync("GET", "/v1/service/web")).Text);
     }
 
+    [Theory]
+    [InlineData($"/_emulator/node/{Node}/status", """{"Status": "down"}""", "PlanResult")]
+    [InlineData($"/v1/node/{Node}/purge", null, "PlanResult")]
+    [InlineData($"/v1/node/{Node}/drain", """{"DrainSpec": {"Deadline": -1}}""", "ServiceDeregistration")]
+    public async Task Removal_IsAnEventOfThePlan_OnlyIfTheAllocationIsLost(string path, string? body, string type)
+    {
+        using var stream = await RawStream.OpenAsync(_server.Port, $"?topic=Service:admin&index={_server.Index}");
+
+        await _server.SendOkAsync("PUT", path, body);
+        await AdvanceAsync();
+
+        Assert.Equal(type, (await NextEventAsync(stream)).GetProperty("Type").GetString());
+    }
+
     [Fact]
     public async Task Services_ArePartOfTheExportedState()
     {
