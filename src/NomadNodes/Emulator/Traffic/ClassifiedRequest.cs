@@ -68,6 +68,17 @@ internal sealed class ClassifiedRequest
     /// <summary>Gets whether the request waits for changes of the state: a blocking query or an event stream.</summary>
     public bool IsWatch => Responder is Responder.EventStream || (Index > 0 && Responder is not Responder.Agent);
 
+    /// <summary>Gets whether the request asks for a page after the first one.</summary>
+    public bool IsNextPage => HasValue("next_token=");
+
+    /// <summary>Gets whether a parameter is not empty. This method runs for every read, so it does not parse the query.</summary>
+    public bool HasValue(string nameAndSign)
+    {
+        var query = RawTarget.Query(Target);
+        var start = query.IndexOf(nameAndSign, StringComparison.Ordinal);
+        return start >= 0 && query[(start + nameAndSign.Length)..] is [not '&', ..];
+    }
+
     /// <summary>Gets the wait of a blocking query, without its random extension.</summary>
     public TimeSpan ReadWait()
     {

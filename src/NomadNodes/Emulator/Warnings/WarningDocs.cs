@@ -43,7 +43,8 @@ internal static class WarningDocs
               requests have caused. The second is a read that asks to block, but sends an index below the index of its response.
             * A repetition does not count if another request came in between, unless that one is also repeated without a pause.
             * The count of a read that does not ask to block starts again at each new read, such as that of the next page. A read is new
-              if your service has not sent it since the last change of the cluster, sleep, or advance of a manual clock.
+              if your service has not sent it since the last change of the cluster, sleep, or advance of a manual clock. A read with a
+              `next_token` is also new after ten times the shortest pause. A blocking query without one is never new.
 
             **Rules of `ignored-member` and `ignored-parameter`**
 

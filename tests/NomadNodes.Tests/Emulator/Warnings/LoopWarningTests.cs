@@ -262,13 +262,45 @@ public sealed class LoopWarningTests : WarningTest
         Assert.Empty(await WarningsAsync());
     }
 
-    [Fact]
-    public async Task SamePagesWithoutAPause_AreABusyLoop()
+    [Theory]
+    [InlineData("next_token")]
+    [InlineData("index=1&next_token")]
+    public async Task SamePagesAfterAPauseInRealTime_AreNoLoop(string parameter)
     {
-        await RepeatForEachPageAsync("/v1/node/pool/default");
-        await RepeatForEachPageAsync("/v1/node/pool/default");
+        for (var round = 0; round < 3; round++)
+        {
+            await RepeatForEachPageAsync("/v1/node/pool/default", parameter);
+            await PauseAsync(TimeSpan.FromSeconds(10));
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
+    [Theory]
+    [InlineData("prefix")]
+    [InlineData("next_token")]
+    public async Task SamePagesWithoutAPause_AreABusyLoop(string parameter)
+    {
+        await RepeatForEachPageAsync("/v1/node/pool/default", parameter);
+        await RepeatForEachPageAsync("/v1/node/pool/default", parameter);
 
         await SingleAsync("busy-loop");
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("&next_token=")]
+    public async Task Loop_IsFound_BesideAWatchThatItsStepsWake(string parameters)
+    {
+        for (var sent = 0; sent < Many; sent += 20)
+        {
+            var index = Server.Index;
+            await RepeatAsync(20, "/v1/nodes");
+            await Server.Cluster.Get<LoopWarnings>().IgnoreStepAsync(() => Server.SendOkAsync("PUT", "/_emulator/nodes", "{}"));
+            await Server.SendOkAsync("GET", $"/v1/nodes?index={index}{parameters}");
+        }
+
+        Assert.Equal("GET /v1/nodes", (await SingleAsync("busy-loop")).Request);
     }
 
     [Theory]
@@ -362,11 +394,11 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     // The repetitions of one page stay below both limits, and those of all pages exceed them.
-    private async Task RepeatForEachPageAsync(string target)
+    private async Task RepeatForEachPageAsync(string target, string parameter = "prefix")
     {
         for (var page = 0; page < 6; page++)
         {
-            await RepeatAsync(1, $"/v1/nodes?prefix={page:x2}");
+            await RepeatAsync(1, $"/v1/nodes?{parameter}={page:x2}");
             await RepeatAsync(RetryLimit - 1, target);
         }
     }

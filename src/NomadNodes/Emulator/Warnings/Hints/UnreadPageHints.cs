@@ -19,7 +19,7 @@ internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secre
     // A client that asks for the next page knows of pages, even if that request fails.
     public void OnArrived(HttpContext context, ClassifiedRequest request)
     {
-        if (!request.IsRead || !HasValue(request, "next_token="))
+        if (!request.IsRead || !request.IsNextPage)
         {
             return;
         }
@@ -43,7 +43,7 @@ internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secre
     public void OnEnded(ClientExchange exchange)
     {
         var request = exchange.Request;
-        if (!request.IsRead || !HasValue(request, "per_page=") || HasValue(request, "next_token=") || !exchange.HasSucceeded)
+        if (!request.IsRead || !request.HasValue("per_page=") || request.IsNextPage || !exchange.HasSucceeded)
         {
             return;
         }
@@ -99,14 +99,6 @@ internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secre
         {
             _pages = [];
         }
-    }
-
-    // This method runs for every read, so it searches the query without parsing it.
-    private static bool HasValue(ClassifiedRequest request, string nameAndSign)
-    {
-        var query = RawTarget.Query(request.Target);
-        var start = query.IndexOf(nameAndSign, StringComparison.Ordinal);
-        return start >= 0 && query[(start + nameAndSign.Length)..] is [not '&', ..];
     }
 
     private static int PathOf(ClassifiedRequest request) => string.GetHashCode(RawTarget.Path(request.Target));
