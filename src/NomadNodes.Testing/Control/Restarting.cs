@@ -19,7 +19,8 @@ internal static class Restarting
         {
             if (waited.Elapsed > downtime + link.Patience)
             {
-                var message = $"Waited {waited.Elapsed.TotalSeconds:0.###} s for the restart. Disposing the server throws the reason.";
+                var time = ShortText.OfSeconds(waited.Elapsed.TotalSeconds);
+                var message = $"Waited {time} for the restart. Disposing the server throws the reason.";
                 throw await link.TimeoutAsync(message, cancellationToken, lastSeen: null);
             }
 

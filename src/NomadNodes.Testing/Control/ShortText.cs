@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Globalization;
 using NomadNodes.Testing.Records;
 
 namespace NomadNodes.Testing.Control;
@@ -26,6 +27,8 @@ internal static class ShortText
             _ => shown,
         };
     }
+
+    public static string OfSeconds(double seconds) => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.###} s");
 
     public static string OfNode(string id, string name, string status, string eligibility, bool drain, NomadLastDrain? lastDrain) =>
         $"{name} ({Start(id)}): "

@@ -60,8 +60,8 @@ internal static class Watching
         catch (OperationCanceledException) when (deadline.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
             var state = seen is null ? "The server did not respond." : $"Last state: {ShortText.Of(value)}.";
-            throw await link.TimeoutAsync(
-                $"Waited {patience.TotalSeconds:0.###} s for {what}. {state}", cancellationToken, seen?.Text, about, isAdvancing: false);
+            var message = $"Waited {ShortText.OfSeconds(patience.TotalSeconds)} for {what}. {state}";
+            throw await link.TimeoutAsync(message, cancellationToken, seen?.Text, about, isAdvancing: false);
         }
         finally
         {

@@ -141,7 +141,10 @@ public sealed class RequestsHandle
 
     private Task<NomadTimeoutException> TimeoutAsync(string what, TimeSpan time, LinkResponse response, CancellationToken cancellation) =>
         _link.TimeoutAsync(
-            $"Waited {time.TotalSeconds:0.###} s for {what}. {response.ErrorLines}", cancellation, response.Text, isAdvancing: false);
+            $"Waited {ShortText.OfSeconds(time.TotalSeconds)} for {what}. {response.ErrorLines}",
+            cancellation,
+            response.Text,
+            isAdvancing: false);
 
     private static string Describe(RequestFilter filter, int count) => $"{count} request(s) {NameOf(filter)}";
 

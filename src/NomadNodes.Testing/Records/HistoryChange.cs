@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace NomadNodes.Testing.Records;
 
 /// <summary>A change of a node or a node pool.</summary>
@@ -41,6 +43,7 @@ public sealed record HistoryChange
     public override string ToString()
     {
         var end = EndedBy switch { "deadline" => ", by its deadline", "force" => ", by force", _ => "" };
-        return $"index {Index}, {Time:HH:mm:ss.fff}: {Kind} {Name}: {Change}{end}{(Request is null ? "" : $", by {Request}")}";
+        var time = Time.ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
+        return $"index {Index}, {time}: {Kind} {Name}: {Change}{end}{(Request is null ? "" : $", by {Request}")}";
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
@@ -64,6 +65,8 @@ internal sealed class RunningHost : IAsyncDisposable
 
     private async Task StartAsync(ServerOptions options)
     {
+        // The writer and the simulation inherit this culture. The caller keeps its own, because this method is async.
+        CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         var app = await _build(options);
         try
         {

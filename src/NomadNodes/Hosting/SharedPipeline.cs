@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -25,10 +26,18 @@ internal static class SharedPipeline
             return Task.Run(() =>
             {
                 var app = builder.Build();
+                app.Use(InInvariantCultureAsync);
                 app.UseClusterSelection().Run(Built.Value.Handler);
                 return app;
             });
         }
+    }
+
+    // A request begins with the culture of the test's process, which can have another minus sign, decimal separator or calendar.
+    private static Task InInvariantCultureAsync(HttpContext context, RequestDelegate next)
+    {
+        CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
+        return next(context);
     }
 
     private static (RequestDelegate, IEndpointRouteBuilder) Build()

@@ -95,7 +95,7 @@ public static class SettingsCheck
         Expect(IsScale(settings.Clock.Scale), $"Clock:Scale: {settings.Clock.Scale} is not {ScaleRange}.");
         Expect(
             settings.Clock.Start >= EarliestTime && settings.Clock.Start < LatestTime,
-            $"Clock:Start: is not between {EarliestTime:yyyy} and {LatestTime:yyyy}.");
+            $"Clock:Start: is not between {EarliestTime.Year} and {LatestTime.Year}.");
         var client = settings.Client;
         Expect(
             client.NodePool.Length == 0 || (NodePoolName.IsValid(client.NodePool) && client.NodePool != NodePool.All),
@@ -110,7 +110,8 @@ public static class SettingsCheck
         Expect(settings.Agent.Datacenter.Length > 0, "Agent:Datacenter: is empty. Give it a value.");
         Expect(
             SoftwareVersion.Parse(settings.Agent.Version, strict: true) is { GivenSegments: 3 },
-            $"Agent:Version: '{settings.Agent.Version}' is not a version such as 1.10.5 or {NomadVersion.Text}.");
+            $"Agent:Version: '{settings.Agent.Version}' is not a version such as 1.10.5 or {NomadVersion.Text}. "
+            + "It is only a label. To get the responses of an older Nomad, set NomadVersion instead.");
         if (EmulatedVersion.Parse(settings.NomadVersion) is null)
         {
             errors.Add(EmulatedVersion.ErrorFor(settings.NomadVersion));

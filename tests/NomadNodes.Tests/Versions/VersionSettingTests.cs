@@ -71,6 +71,15 @@ public sealed class VersionSettingTests
     }
 
     [Fact]
+    public async Task ShortLabel_IsRejected_WithTheSettingThatChangesTheResponses()
+    {
+        var error = await Assert.ThrowsAsync<SettingsException>(
+            () => TestServer.StartAsync(settings => settings with { Agent = new() { GivenVersion = "1.9" } }));
+
+        Assert.Matches("Agent:Version: '1.9' is not a version .* set NomadVersion instead", error.Message);
+    }
+
+    [Fact]
     public async Task GeneratedNodes_OfASeed_ReportTheVersionOfTheStartAndOfTheReset()
     {
         var seed = Path.Combine(Path.GetTempPath(), $"nomadnodes-{Guid.NewGuid():N}.json");

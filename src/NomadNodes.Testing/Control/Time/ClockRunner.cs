@@ -175,14 +175,15 @@ internal sealed class ClockRunner
         var patience = _link.Patience.TotalSeconds;
         if (_progress.IsOverdue)
         {
-            throw await TimeoutAsync($"{patience:0.###} s", $"The clock has stayed at {_progress.Now:O}. {step.Reason}", cancellationToken);
+            var state = $"The clock has stayed at {_progress.Now:O}. {step.Reason}";
+            throw await TimeoutAsync(ShortText.OfSeconds(patience), state, cancellationToken);
         }
 
         var longest = PatiencesWithoutChange * patience;
         if (_goal.NeedsChanges && _progress.Unchanged.TotalSeconds > longest)
         {
             var state = $"No node or job has changed in this time, and the clock is at {_progress.Now:O}. To run for longer, pass atMost.";
-            throw await TimeoutAsync($"{longest:0.###} s", state, cancellationToken);
+            throw await TimeoutAsync(ShortText.OfSeconds(longest), state, cancellationToken);
         }
     }
 

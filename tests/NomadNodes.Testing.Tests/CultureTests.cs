@@ -1,0 +1,56 @@
+using System.Diagnostics;
+using NomadNodes.Testing.Tests.Support;
+
+namespace NomadNodes.Testing.Tests;
+
+/// <summary>Runs NomadNodes.CultureRun, because this process has only the invariant culture.</summary>
+[Trait("Suite", "Full")]
+public sealed class CultureTests
+{
+    private static readonly Lazy<Task<string>> Invariant = new(() => RunAsync(culture: ""));
+
+    [IcuTheory]
+    [InlineData("ar-SA")]
+    [InlineData("de-DE")]
+    [InlineData("fi-FI")]
+    public async Task Results_AreThoseOfTheInvariantCulture(string culture)
+    {
+        var output = await RunAsync(culture);
+
+        Assert.Equal(await Invariant.Value, output);
+        string[] parts = ["Uptime: 1.5s", "last drain complete", "got -5", "The sweep has failed.", "The test keeps its culture: True"];
+        Assert.All(parts, part => Assert.Contains(part, output, StringComparison.Ordinal));
+    }
+
+    private static async Task<string> RunAsync(string culture)
+    {
+        string[] args = ["exec", Path.Combine(AppContext.BaseDirectory, "NomadNodes.CultureRun.dll"), culture];
+        using var process = Process.Start(new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        })!;
+        var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        try
+        {
+            await process.WaitForExitAsync().WaitAsync(3 * Timeouts.TooLong);
+        }
+        finally
+        {
+            process.Kill();
+        }
+
+        Assert.True(process.ExitCode == 0, await errors);
+        return await output;
+    }
+
+    [AttributeUsage(AttributeTargets.Method)]
+    private sealed class IcuTheoryAttribute : TheoryAttribute
+    {
+        // Without ICU, the .NET SDK itself starts only with this variable.
+        private const string Variable = "DOTNET_SYSTEM_GLOBALIZATION_INVARIANT";
+
+        public IcuTheoryAttribute() =>
+            Skip = Environment.GetEnvironmentVariable(Variable)?.ToUpperInvariant() is "1" or "TRUE" ? $"{Variable} turns ICU off." : null;
+    }
+}
