@@ -113,6 +113,25 @@ public sealed class FalsePassTests
         await OrdinaryTestAsync(nomad, node, _ => start(TerminateAsync));
     });
 
+    [Theory]
+    [InlineData(false, "ready", 2)]
+    [InlineData(true, "down", 4)]
+    public Task ShortReboot_LosesTheWork_IfTheHeartbeatExpires(bool expires, string status, int allocations) =>
+        RunAsync(Bug.None, async (nomad, node, _) =>
+        {
+            await nomad.Nodes.RebootAsync(node.ID, byService: true, joinAfter: TimeSpan.FromSeconds(15));
+            if (expires)
+            {
+                await nomad.Nodes.ExpireAsync(node.ID);
+            }
+
+            await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(14));
+            Assert.Equal(status, (await nomad.Nodes.GetAsync(node.ID)).Status);
+            await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(2));
+            Assert.Equal("ready", (await nomad.Nodes.GetAsync(node.ID)).Status);
+            Assert.Equal(allocations, (await nomad.Jobs.AllocationsAsync("web")).Count);
+        });
+
     [Fact]
     public async Task WatchWithoutAResponse_FindsAMissingTimeout()
     {
