@@ -17,7 +17,7 @@ internal sealed class RecordProperty
             && property.SetMethod is not null;
         JsonName = jsonOnly?.ConstructorArguments.FirstOrDefault().Value as string ?? property.Name;
         OmitEmpty = Find("OmitEmptyAttribute") is not null;
-        KeepsEmptyIn = Find("OmitEmptyAttribute")?.NamedArguments.FirstOrDefault().Value.Value;
+        KeepsEmptyIn = Find("OmitEmptyAttribute")?.NamedArguments.FirstOrDefault().Value.Value as string;
         IsOptionalInRequest = Find("OptionalInRequestAttribute") is not null;
         IsIgnoredInRequest = Find("IgnoredInRequestAttribute") is not null;
         IsInFilters = Find("NotInFiltersAttribute") is null;
@@ -54,8 +54,8 @@ internal sealed class RecordProperty
 
     public bool OmitEmpty { get; }
 
-    /// <summary>Gets the value of the rule under which an empty value is not left out, or null.</summary>
-    public object? KeepsEmptyIn { get; }
+    /// <summary>Gets the name of the rule under which an empty value is not left out, or null.</summary>
+    public string? KeepsEmptyIn { get; }
 
     public bool IsOptionalInRequest { get; }
 

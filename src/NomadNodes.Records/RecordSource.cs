@@ -52,7 +52,7 @@ internal static class RecordSource
 
     private static string Statement(RecordProperty p) => p switch
     {
-        { KeepsEmptyIn: { } rule } => $"if (w.Version.Has((ApiVersion){rule})) {Call(WriterMethod(p), p)} else {Call("OmitEmpty", p)}",
+        { KeepsEmptyIn: { } rule } => $"if (w.Version.Has(VersionRules.{rule})) {Call(WriterMethod(p), p)} else {Call("OmitEmpty", p)}",
         _ => Call(p.OmitEmpty ? "OmitEmpty" : WriterMethod(p), p),
     };
 

@@ -32,7 +32,7 @@ internal sealed class WriteTransaction
     public ulong Index { get; private set; }
 
     /// <summary>Gets the version of Nomad whose rules apply to the write.</summary>
-    public ApiVersion Version { get; init; }
+    public ApiVersion Version { get; init; } = ApiVersion.Default;
 
     public ClusterIdentity Identity => _base.Identity;
 

@@ -66,7 +66,7 @@ public sealed class EventFilterTests
         var batch = new EventBatch(7, [Sample.Event(7, "Node", "n1"), Sample.Event(7, "Node", "n2")]);
         var topics = Topics("Node:n1", "Node:n2", "NodePool");
 
-        Assert.Equal(batch.LineIn(default).Whole, Filter(topics, "default").LineOf(batch));
+        Assert.Equal(batch.LineIn(ApiVersion.Default).Whole, Filter(topics, "default").LineOf(batch));
     }
 
     [Fact]

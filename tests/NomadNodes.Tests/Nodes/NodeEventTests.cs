@@ -103,7 +103,7 @@ public sealed class NodeEventTests : IDisposable
     private List<string> Published() =>
         [.. Batches().SelectMany(batch => batch.Events.Select(one => $"{one.Index} {one.Topic} {one.Type} {one.Key}"))];
 
-    private string LastLine() => Batches()[^1].LineIn(default).Whole.Text();
+    private string LastLine() => Batches()[^1].LineIn(ApiVersion.Default).Whole.Text();
 
     private List<EventBatch> Batches()
     {

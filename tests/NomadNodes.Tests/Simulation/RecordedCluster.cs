@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Hosting;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
@@ -56,7 +57,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
     {
         for (var node = _start.Next; node is not null; node = node.Next)
         {
-            yield return System.Text.Encoding.UTF8.GetString(node.Batch!.LineIn(default).Whole.Span);
+            yield return System.Text.Encoding.UTF8.GetString(node.Batch!.LineIn(ApiVersion.Default).Whole.Span);
         }
     }
 

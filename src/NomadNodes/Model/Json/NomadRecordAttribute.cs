@@ -64,8 +64,8 @@ internal sealed class OptionalInRequestAttribute : Attribute;
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class OmitEmptyAttribute : Attribute
 {
-    /// <summary>Gets the one of <see cref="VersionRules"/> under which JSON always contains the property.</summary>
-    public ApiVersion Unless { get; init; }
+    /// <summary>Gets the name of the one of <see cref="VersionRules"/> under which JSON always contains the property.</summary>
+    public string? Unless { get; init; }
 }
 
 /// <summary>

@@ -2,7 +2,7 @@ namespace NomadNodes.Model;
 
 /// <summary>A valid value of the setting NomadVersion.</summary>
 /// <param name="Text">The value, such as <c>1.9</c> or <c>1.9.3</c>.</param>
-/// <param name="Api">The column of <see cref="VersionRules"/>.</param>
+/// <param name="Api">The version for <see cref="VersionRules"/>.</param>
 /// <param name="Label">The full version that the agent reports.</param>
 internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label)
 {

@@ -17,11 +17,11 @@ internal sealed class UntilAttribute(ApiVersion last) : Attribute
 internal static class ApiVersionQueries
 {
     /// <summary>Gets whether one of <see cref="VersionRules"/> holds for the version.</summary>
-    public static bool Has(this ApiVersion version, ApiVersion rule) => (version & rule) != 0;
+    public static bool Has(this ApiVersion version, VersionRange rule) => version >= rule.First && version <= rule.Last;
 
     /// <summary>Evaluates <see cref="SinceAttribute"/> in generated code.</summary>
-    public static bool IsSince(this ApiVersion version, ApiVersion first) => version is ApiVersion.Default || version >= first;
+    public static bool IsSince(this ApiVersion version, ApiVersion first) => version >= first;
 
     /// <summary>Evaluates <see cref="UntilAttribute"/> in generated code.</summary>
-    public static bool IsUntil(this ApiVersion version, ApiVersion last) => version is not ApiVersion.Default && version <= last;
+    public static bool IsUntil(this ApiVersion version, ApiVersion last) => version <= last;
 }

@@ -171,7 +171,7 @@ internal static class SpecChanges
     private sealed record Member<T>(Func<T, object?> Read)
     {
         /// <summary>Gets the rule that names the versions of Nomad in which the member counts, or null for all versions.</summary>
-        public ApiVersion? OnlyIn { get; init; }
+        public VersionRange? OnlyIn { get; init; }
 
         public Func<object?, object?, bool> AreSame { get; init; } = Same;
     }

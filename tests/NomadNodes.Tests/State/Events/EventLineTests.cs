@@ -1,3 +1,4 @@
+using NomadNodes.Model;
 using NomadNodes.State;
 
 namespace NomadNodes.Tests.State;
@@ -17,26 +18,26 @@ public sealed class EventLineTests
 
     [Fact]
     public void Line_IsTheWholeBatch() =>
-        Assert.Equal($$"""{"Index":7,"Events":[{{First}},{{Second}}]}""" + "\n", Batch.LineIn(default).Whole.Text());
+        Assert.Equal($$"""{"Index":7,"Events":[{{First}},{{Second}}]}""" + "\n", Batch.LineIn(ApiVersion.Default).Whole.Text());
 
     [Fact]
-    public void Line_KnowsItsEvents() => Assert.Equal([First, Second], Batch.LineIn(default).Events.Select(one => one.Text()));
+    public void Line_KnowsItsEvents() => Assert.Equal([First, Second], Batch.LineIn(ApiVersion.Default).Events.Select(one => one.Text()));
 
     [Fact]
     public void Line_IsMadeOnce()
     {
         var batch = Sample.Batch(7);
 
-        Assert.Same(batch.LineIn(default), batch.LineIn(default));
+        Assert.Same(batch.LineIn(ApiVersion.Default), batch.LineIn(ApiVersion.Default));
     }
 
     [Fact]
-    public void Heartbeat_IsAnEmptyObject() => Assert.Equal("{}\n", EventBatch.Heartbeat.LineIn(default).Whole.Text());
+    public void Heartbeat_IsAnEmptyObject() => Assert.Equal("{}\n", EventBatch.Heartbeat.LineIn(ApiVersion.Default).Whole.Text());
 
     [Fact]
     public void Join_RepeatsEvents_IfTheyAreGivenTwice()
     {
-        var second = Batch.LineIn(default).Events[1];
+        var second = Batch.LineIn(ApiVersion.Default).Events[1];
 
         Assert.Equal(
             $$"""{"Index":7,"Events":[{{Second}},{{Second}}]}""" + "\n",

@@ -73,7 +73,7 @@ public sealed class EventRecorderTests
         var shown = Schemas.Nodes.RowOf(node).Full.Text();
         var head =
             $$"""{"Index":8,"Events":[{"Topic":"Node","Type":"NodeDrain","Key":"{{node.ID}}","Namespace":"","FilterKeys":null,"Index":8,""";
-        Assert.Equal($$$"""{{{head}}}"Payload":{"Node":{{{shown}}}}}]}""" + "\n", batch.LineIn(default).Whole.Text());
+        Assert.Equal($$$"""{{{head}}}"Payload":{"Node":{{{shown}}}}}]}""" + "\n", batch.LineIn(ApiVersion.Default).Whole.Text());
         Assert.Contains("\"Drain\":true", shown, StringComparison.Ordinal);
         Assert.DoesNotContain("secret\"", shown, StringComparison.Ordinal);
     }

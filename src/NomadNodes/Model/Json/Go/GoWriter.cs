@@ -16,7 +16,7 @@ internal sealed class GoWriter(IBufferWriter<byte> output)
     private bool _comma;
 
     /// <summary>Gets or sets the version whose members records write.</summary>
-    internal ApiVersion Version { get; set; }
+    internal ApiVersion Version { get; set; } = ApiVersion.Default;
 
     internal void Flush()
     {
