@@ -17,6 +17,9 @@ internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets sec
     private static readonly string[] OfNodeList = [.. Common, "resources", "os"];
     private static readonly string[] OfPoolJobs = [.. Common, "meta"];
 
+    public static string[] KnownOn(NodePath path) =>
+        path switch { NodePath.NodeList => OfNodeList, NodePath.PoolJobs => OfPoolJobs, _ => Common };
+
     public void OnArrived(HttpContext context, ClassifiedRequest request)
     {
         if (RawTarget.Query(request.Target) is not ['?', .. var query] || NodePaths.Of(request.Target) is var path && path is NodePath.None)
@@ -24,7 +27,7 @@ internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets sec
             return;
         }
 
-        var known = path switch { NodePath.NodeList => OfNodeList, NodePath.PoolJobs => OfPoolJobs, _ => Common };
+        var known = KnownOn(path);
         if (HasOnly(known, query))
         {
             return;
