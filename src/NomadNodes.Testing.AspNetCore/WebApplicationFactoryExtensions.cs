@@ -15,7 +15,7 @@ public static class WebApplicationFactoryExtensions
     /// <remarks>
     /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,
     /// which can be a real one. For such a service, also call
-    /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.Address.ToString()))</c>.
+    /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.EnvironmentVariables["NOMAD_ADDR"]))</c>.
     /// </remarks>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
@@ -31,7 +31,7 @@ public static class WebApplicationFactoryExtensions
     /// <remarks>
     /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,
     /// which can be a real one. For such a service, also call
-    /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.Address.ToString()))</c>.
+    /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.EnvironmentVariables["NOMAD_ADDR"]))</c>.
     /// </remarks>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
