@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Writes the folder of a new release: data directories that the program has written, its responses to them, and check.py."""
+"""Writes the folder of a new release: data directories that the program has written, its responses to them, and check.py.
+
+Run it only if the release has changed what is stored.
+"""
 
 import argparse
 import json
