@@ -65,10 +65,23 @@ class Project:
         return python
 
 
+def make_wheel(scratch: Path, file: Path) -> Path:
+    """The new wheel replaces that of an earlier version, and the file of an earlier version gets no wheel."""
+    wheels, outdated = scratch / "wheels", scratch / file.name
+    command: list[str | Path] = [sys.executable, ROOT / "build/wheels.py", wheels]
+    outdated.write_bytes(re.sub(rb'"nomadnodes/[^"]*', b'"nomadnodes/0.1.0', file.read_bytes()))
+    if b"has version 0.1.0" not in subprocess.run([*command, outdated], capture_output=True, check=False).stderr:
+        sys.exit("fixtures: the file of an earlier version has got a wheel.")
+    wheels.mkdir()
+    (wheels / "pytest_nomadnodes-0.1.0-py3-none-win_amd64.whl").touch()
+    subprocess.run([*command, file], check=True)
+    [wheel] = wheels.iterdir()
+    return wheel
+
+
 def check_wheel(scratch: Path, file: Path) -> tuple[Path, str]:
     """Returns the installed program, and the description of the package."""
-    subprocess.run([sys.executable, ROOT / "build/wheels.py", scratch / "wheels", file], check=True)
-    [wheel] = (scratch / "wheels").iterdir()
+    wheel = make_wheel(scratch, file)
     # The PATH has no dotnet, and a program that must not be used.
     (scratch / "other").mkdir()
     (scratch / "other/nomadnodes").symlink_to("/bin/false")

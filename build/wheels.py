@@ -3,6 +3,8 @@
 
     build/wheels.py OUT            the wheel for this machine; needs the .NET SDK and bash
     build/wheels.py OUT FILE...    a wheel for each file of build/single-files.sh
+
+It removes the plugin's wheels of other versions from OUT.
 """
 
 import base64
@@ -73,10 +75,26 @@ def record_of(path: str, content: bytes) -> str:
     return f"{path},sha256={digest},{len(content)}\n"
 
 
+def require_version(file: Path, program: bytes, version: str) -> None:
+    """A file of another system cannot run here, but it contains its nomadnodes.deps.json."""
+    built = re.search(rb'"nomadnodes/(\d[^"]*)": {', program)
+    if built and built[1].decode() != version:
+        sys.exit(f"{file} has version {built[1].decode()}, not {version}. Build it again with build/single-files.sh.")
+
+
+def remove_other_versions(wheel: Path) -> None:
+    name, version, *_ = wheel.name.split("-")
+    for other in wheel.parent.glob(f"{name}-*.whl"):
+        if not other.name.startswith(f"{name}-{version}-"):
+            other.unlink()
+            print(f"removed {other}")
+
+
 def make_wheel(file: Path, out: Path) -> Path:
     project = tomllib.loads((PLUGIN / "pyproject.toml").read_text("utf-8"))["project"]
     name = f"{project['name'].replace('-', '_')}-{python_version(project['version'])}"
     program = file.read_bytes()
+    require_version(file, program, project["version"])
     tag = f"py3-none-{platform_of(file, program)}"
     script, record = f"{name}.data/scripts/nomadnodes{file.suffix}", f"{name}.dist-info/RECORD"
     contents = {
@@ -118,7 +136,9 @@ def main() -> None:
             for file in files or [make_own_file(Path(scratch))]:
                 if file.name not in PLATFORMS:
                     sys.exit(f"{file} does not name its system. Use one of these names: {', '.join(PLATFORMS)}.")
-                print(f"made {make_wheel(file, out)}")
+                wheel = make_wheel(file, out)
+                print(f"made {wheel}")
+                remove_other_versions(wheel)
     except (OSError, subprocess.CalledProcessError) as error:
         sys.exit(f"{error}\n\n{__doc__}")
 
