@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Adds the npm archives to a project outside the checkout, as docs/install.md says. A clone of that project must pass a test after
+# Upgrades the npm archives of a project outside the checkout, as docs/install.md says. A clone of that project must pass a test after
 # `npm ci`, without .NET or nomadnodes on the PATH. Usage: build/npm-archives-check.sh FILE, the self-contained file for this Linux machine.
 set -euo pipefail
 [ -f "${1:-}" ] || { echo "Usage: build/npm-archives-check.sh FILE" >&2; exit 2; }
@@ -29,29 +29,43 @@ use_npm() {
     npm_version=$1 path=$scratch/npm-$1/node_modules/.bin
     npm install --prefix "$scratch/npm-$1" --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "npm@$1" >/dev/null
     ln -s "$(node --print process.execPath)" "$path/node"
-    for tool in sh env find cp git; do
+    for tool in sh env find mkdir cp git; do
         ln -s "$(command -v "$tool")" "$path"
     done
 }
 
+# add_archives FOLDER: follows the manual with this folder as the clone.
+add_archives() {
+    ln -sfn "$1" "$scratch/nomadnodes"
+    as_user sh -ec "$(example docs/install.md "Archives for npm" 2)"
+}
+
 check_clone() {
     cd "$(mktemp -d -p "$scratch")"
-    echo '{"scripts": {"test": "node --test"}}' >package.json
+    echo '{"scripts": {"test": "node --test", "exec": "nomadnodes exec -- node --test"}}' >package.json
     printf '%s\n' node_modules '*.tgz' >.gitignore
     awk '/^```/ { inside = /javascript/; next } inside' "$repository/fixtures/javascript/README.md" >poller.test.mjs
     as_user git -c init.defaultBranch=main init
     as_user git config core.compression 0
-    as_user sh -ec "$(example docs/install.md "Archives for npm" 2)"
+    add_archives earlier
+    add_archives current
+    ! grep -F 0.1.0 package.json package-lock.json <(ls vendor) || fail "an archive of the earlier version has stayed"
     as_user git add .
     as_user git checkout-index --all --prefix="$PWD-clone/"
     rm -r vendor
     cd "$PWD-clone"
 
+    as_user npm ci --omit=dev
+    ! compgen -G 'node_modules/nomadnodes*' || fail "a production install has the package or a server"
     as_user npm ci
-    ! compgen -G 'node_modules/nomadnodes-[ow]*' || fail "npm has installed an archive for macOS or Windows"
+    cmp "$file" "node_modules/$name/nomadnodes"
     cmp "$repository/THIRD-PARTY-NOTICES.txt" "node_modules/$name/THIRD-PARTY-NOTICES.txt"
     passes node --test
     passes npx nomadnodes exec -- npm test
+    passes npm run exec
+    # npm 10 does this in a project with the server archives of 0.8.0.
+    rm node_modules/.bin/nomadnodes
+    as_user npx nomadnodes --version
 }
 
 # The test gets only the addresses that the sample workflow sets, and cannot start a server itself.
@@ -63,19 +77,37 @@ check_workflow() {
     passes "$file" exec -- sh -c "env -i PATH=\$PATH $variables node --test"
 }
 
-mkdir "$scratch/files"
-for system in {linux,linux-musl,osx}-{x64,arm64} win-{x64,arm64}.exe; do
-    echo "A stand-in for the program of another system." >"$scratch/files/nomadnodes-$system"
-done
-ln -sf "$file" "$scratch/files"
-build/npm-archives.sh "$scratch/nomadnodes/artifacts/npm" "$scratch"/files/* >/dev/null
+# wrap_files: follows the manual in the clone, which is the working directory.
+wrap_files() {
+    bash -ec "$(example docs/install.md "Archives for npm")" >"$server_log" 2>&1
+}
 
-# These versions differ in what they do with the archives of other systems.
+# Makes a clone with the archives of an earlier version, and a copy that was upgraded.
+make_archives() {
+    local system
+    mkdir -p "$scratch"/earlier/artifacts/files
+    cp -r --parents build/*.sh fixtures/javascript LICENSE THIRD-PARTY-NOTICES.txt "$scratch/earlier"
+    cd "$scratch/earlier"
+    sed -i 's/"version": ".*"/"version": "0.1.0"/' fixtures/javascript/package.json
+    for system in {linux,linux-musl,osx}-{x64,arm64} win-{x64,arm64}.exe; do
+        echo "A stand-in for the program." >"artifacts/files/nomadnodes-$system"
+    done
+    wrap_files || fail "the earlier version has got no archives"
+    build/npm-archives.sh refused "$file" >"$server_log" 2>&1 || true
+    grep -qF ', not 0.1.0' "$server_log" || fail "the file of another version was not refused"
+
+    cp -r . ../current
+    cd ../current
+    cp "$repository/fixtures/javascript/package.json" fixtures/javascript
+    ln -sf "$file" artifacts/files
+    wrap_files || fail "the current version has got no archives"
+}
+
+(make_archives)
+# These versions differ in how they link commands.
 use_npm 10.9.11
 check_clone
 use_npm 11.19.1
 check_clone
-[ "$(echo node_modules/nomadnodes-*)" = "node_modules/$name" ] || fail "npm has installed an archive for another processor or libc"
-cmp "$file" node_modules/.bin/nomadnodes
 check_workflow
 echo "npm archives: a clone passes its test after npm ci, without .NET"
