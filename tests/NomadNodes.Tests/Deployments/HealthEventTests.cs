@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Tests.Support.ManualCluster;
 
@@ -21,7 +22,8 @@ public sealed class HealthEventTests
     [Fact]
     public async Task ManualHealth_IsOneEvent_IfItChangesTheDeployment()
     {
-        await using var server = await StartAsync();
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { Clock = new() { Mode = ClockMode.Manual }, Simulation = new() { Realistic = true } });
         await AddNodeAsync(server);
         await RunAsync(server, "web", "service", """ "Count": 3, "Update": {"HealthCheck": "manual"}, """);
         var ids = (await RunningAsync(server, "web")).ConvertAll(alloc => alloc.GetProperty("ID").GetRawText());
