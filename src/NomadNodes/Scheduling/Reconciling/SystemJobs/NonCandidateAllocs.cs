@@ -40,9 +40,8 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
             {
                 changes.Migrate(alloc);
             }
-            else if (node.DrainStrategy is null && (!job.Reaches(node) || !AllocClassifier.IsCurrent(alloc, job)))
+            else if (MustLeave(alloc, node))
             {
-                // Nomad: an allocation of an older version must stop if the new version cannot run on the node, except in a drain.
                 changes.Stop(alloc);
             }
             else
@@ -50,6 +49,14 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
                 changes.Ignore();
             }
         }
+    }
+
+    /// <summary>Nomad: an allocation of an older version must stop if the new version cannot run on the node, except in a drain.</summary>
+    private bool MustLeave(Allocation alloc, Node node)
+    {
+        var mayKeepVersion =
+            AllocClassifier.IsCurrent(alloc, job) || run.Inputs.Version.Has(VersionRules.IneligibleNodesKeepOldSystemVersions);
+        return node.DrainStrategy is null && !(job.Reaches(node) && mayKeepVersion);
     }
 
     private void CheckUnavailableNode(Allocation alloc, Node? node)
