@@ -21,6 +21,7 @@ class Change:
         self.own_action: str | None = self.step[0] if self.step[1:2] == [job] else None
         self.changed: list[Alloc] = list(Counter(self.new) - Counter(self.old))
         self.was_deploying = any(status == "running" for _, status in self.before[job + " deployments"])
+        self.was_updating = len({alloc.version for alloc in self.old if alloc.desired == "run"}) > 1
         self.is_queued = any(self.after.get(job + " queued", ()))
         # These are names of nodes.
         self.live = {alloc.node for alloc in self.old if alloc.is_live}
@@ -43,6 +44,15 @@ def collection_of_batch_work(change: Change) -> bool:
 
 def drain_of_stopping_work(change: Change) -> bool:
     return change.has_count and change.step[0] == "drain" and change.step[1] in change.stopping - change.live - change.draining
+
+
+def open_drain_beside_another(change: Change) -> bool:
+    """A drain has missed the end of its last work, and one of its jobs is also on another draining node."""
+    jobs = [job for job, traits in change.history.jobs.items() if traits["type"] != "system"]
+    busy = {alloc.node for job in jobs for alloc in change.after[job + " allocs"] if alloc.holds_room}
+    draining = {name for name, node in nodes_of(change.after).items() if node.is_draining}
+    own = {alloc.node for alloc in change.new} & draining
+    return change.has_count and len(own) > 1 and bool(own - busy)
 
 
 def failure_without_health(change: Change) -> bool:
@@ -103,8 +113,7 @@ def promotion_beside_failed_work(change: Change) -> bool:
 def forced_drain_without_room(change: Change) -> bool:
     """A second deployment shows only in a trial that plays alone. A crowd wakes the blocked evaluation on both servers."""
     is_forced = change.step[0] == "drain" and change.step[2].get("deadline") in ("force", "passed") and change.step[1] in change.live
-    is_updating = len({alloc.version for alloc in change.old if alloc.desired == "run"}) > 1
-    return change.type == "service" and is_forced and is_updating and change.is_queued
+    return change.type == "service" and is_forced and change.was_updating and change.is_queued
 
 
 def race_of_system_job_for_room(change: Change) -> bool:
@@ -117,13 +126,15 @@ def race_of_system_job_for_room(change: Change) -> bool:
 
 def race_of_drain_and_deployment(change: Change) -> bool:
     has_moved = any(alloc.desired == "stop" and alloc.node in change.draining for alloc in change.changed)
-    return change.type == "service" and change.step[0] == "start" and change.was_deploying and has_moved and change.is_queued
+    has_raced = change.type == "service" and change.step[0] == "start" and change.was_deploying and has_moved
+    return has_raced and (change.is_queued or change.was_updating)
 
 
 # docs/compatibility.md names each of these.
 DOCUMENTED: list[Trigger] = [
     collection_of_batch_work,
     drain_of_stopping_work,
+    open_drain_beside_another,
     failure_without_health,
     failure_on_ineligible_node,
     drain_of_down_node,
