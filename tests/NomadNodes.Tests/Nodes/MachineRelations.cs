@@ -51,7 +51,8 @@ internal sealed class MachineRelations(TestServer server, string overridesSizes)
         Assert.Equal(mhz - Number(node, "ReservedResources/Cpu/CpuShares"), Attribute(node, "cpu.usablecompute"));
 
         var networks = At(node, "NodeResources/Networks").EnumerateArray();
-        Assert.Contains(networks, network => Text(network, "IP") == Text(node, "Attributes/unique.network.ip-address"));
+        var addressed = networks.Where(network => Text(network, "Mode") != "bridge");
+        Assert.Contains(addressed, network => Text(network, "IP") == Text(node, "Attributes/unique.network.ip-address"));
         Assert.Contains(networks, network => Text(network, "Mode") == "bridge");
     }
 
