@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
@@ -38,8 +39,14 @@ internal sealed class ClockLag(StateStore store, SimulatedClock clock)
 
     private static string Describe(string subject, Timestamp start, Timestamp now)
     {
+        var lag = $"The {subject} began at {start}, but the clock is at {now.WholeSecond()}, so deadlines come late.";
+        if (start.ToDateTimeOffset() >= SettingsCheck.LatestTime)
+        {
+            return $"{lag} No clock reaches that time, so correct it in the state.";
+        }
+
         var rounded = Timestamp.FromUnixSeconds(start.UnixSeconds + (start.Nanosecond > 0 ? 1 : 0));
-        return $"The {subject} began at {start}, but the clock is at {now.WholeSecond()}, so deadlines come late. "
-            + $"Advance the clock by {rounded.UnixSeconds - now.UnixSeconds}s, or start a manual clock with --Clock:Start {rounded}.";
+        return $"{lag} Advance the clock by {rounded.UnixSeconds - now.UnixSeconds}s, "
+            + $"or start a manual clock with --Clock:Start {rounded}.";
     }
 }
