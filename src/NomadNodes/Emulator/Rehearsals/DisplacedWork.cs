@@ -13,6 +13,7 @@ internal sealed class DisplacedWork
     public DisplacedWork(Snapshot start, IEnumerable<Node> selected)
     {
         Start = start;
+        Reschedules = new AwaitedReschedules(start);
         SelectedNodes = selected.Select(node => node.ID).ToHashSet();
         _drainingNodes =
             [.. SelectedNodes, .. Tables.RecordsOf(start.Nodes).Where(node => node.DrainStrategy is not null).Select(node => node.ID)];
@@ -20,6 +21,8 @@ internal sealed class DisplacedWork
     }
 
     public Snapshot Start { get; }
+
+    public AwaitedReschedules Reschedules { get; }
 
     public IReadOnlySet<string> SelectedNodes { get; }
 
@@ -35,16 +38,19 @@ internal sealed class DisplacedWork
         (_drainingNodes.Contains(alloc.NodeID) || alloc.IsMigrating || IsEvicted(alloc))
         && (Start.Allocs.Find(UuidKey.Of(alloc.ID))?.Record is not { } atStart || IsOpen(atStart));
 
-    public HashSet<GroupKey> GroupsIn(Snapshot state) => [.. Tables.RecordsOf(state.Allocs).Where(Contains).Select(GroupKey.Of)];
+    public HashSet<GroupKey> GroupsIn(Snapshot state) =>
+        [.. Tables.RecordsOf(state.Allocs).Where(Contains).Select(GroupKey.Of), .. Reschedules.GroupsWithoutPlace(state)];
 
     /// <summary>Gets whether the drains of the selected nodes have ended, and what they moved runs again or has no place.</summary>
     /// <param name="end">The latest end of the rehearsal.</param>
     public bool AreSelectedDrainsOver(Snapshot state, DateTimeOffset end) =>
         !SelectedNodes.Any(node => IsDraining(state, node)) && _selectedGroups.All(group => IsSettled(state, group, end));
 
-    /// <summary>Gets the same for all drains, and for the evicted work.</summary>
+    /// <summary>Gets the same for all drains, and for the evicted and the failed work.</summary>
     public bool AreAllDrainsOver(Snapshot state, DateTimeOffset end) =>
-        !_drainingNodes.Any(node => IsDraining(state, node)) && GroupsIn(state).All(group => IsSettled(state, group, end));
+        !_drainingNodes.Any(node => IsDraining(state, node))
+        && Reschedules.AreOver(state, end)
+        && GroupsIn(state).All(group => IsSettled(state, group, end));
 
     private static bool IsDraining(Snapshot state, string node) => state.Nodes.Find(UuidKey.Of(node))?.Record.DrainStrategy is not null;
 

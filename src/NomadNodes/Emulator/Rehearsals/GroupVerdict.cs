@@ -37,7 +37,11 @@ internal sealed class GroupVerdict
             return row with { Reason = "the job is stopped, or lacks this group" };
         }
 
-        return job.Type == JobType.Service ? JudgeService(row, group, mostServing) : JudgeEachAllocation(row);
+        var judged = job.Type == JobType.Service ? JudgeService(row, group, mostServing) : JudgeEachAllocation(row);
+        var unplaced = _work.Reschedules.CountWithoutPlace(_end, new GroupKey(_job.Namespace, _job.ID, _group));
+        return unplaced > judged.Lost
+            ? judged with { Lost = unplaced, Reason = $"{unplaced} lost: failed work cannot be rescheduled; {WhyNotReplaced()}" }
+            : judged;
     }
 
     /// <summary>The allocations of a service are interchangeable, so their number decides.</summary>
@@ -50,8 +54,17 @@ internal sealed class GroupVerdict
             return WithLoss(row, lost, _displaced, needsPlace: missing > 0);
         }
 
-        var hadSurplus = row.After < row.Before && row.Before > group.Count;
-        return hadSurplus ? row with { Reason = $"more allocations ran than the count of {group.Count}" } : row;
+        if (row.After >= row.Before || row.Before <= group.Count)
+        {
+            return row;
+        }
+
+        var reason = $"more allocations ran than the count of {group.Count}";
+        var surplus = AllocsIn(_work.Start).Count(alloc => !alloc.IsTerminal && IsInstance(alloc)) - row.After;
+        // A copy has no deployments. Its surplus can be canaries, beside which the original needs room for all old allocations.
+        return surplus > 0 && _displaced.Exists(_work.IsOnSelectedNode) && _work.Start.DeploymentsOfJob(_job).IsEmpty
+            ? row with { Lost = surplus, Reason = $"{surplus} lost: {reason}. Finish a rollout before the export" }
+            : row with { Reason = reason };
     }
 
     private RehearsalJob JudgeEachAllocation(RehearsalJob row)

@@ -87,11 +87,44 @@ public sealed class GroupVerdictTests
     }
 
     [Fact]
-    public async Task Surplus_IsNoLoss_IfAllOtherWorkRuns()
+    public async Task SurplusOfASeed_IsLost_BecauseItCanBeACanary()
     {
         await using var server = await new RehearsalSeed("ab").Job("web", "ab", count: 1).StartAsync();
 
+        Assert.Equal(
+            [("web", 1, "1 lost: more allocations ran than the count of 1. Finish a rollout before the export")],
+            RowsOf(await RehearseAsync(server)));
+    }
+
+    [Fact]
+    public async Task SurplusOfAPromotion_IsNoLoss()
+    {
+        const string Update = """ "Update": {"Canary": 1, "AutoPromote": true}, """;
+        await using var server = await new RehearsalSeed("abc").Job("web", "a", 700, group: Update).StartAsync();
+        var job = JsonObject.Create(await server.SendOkAsync("GET", "/v1/job/web"))!;
+        job["Meta"] = new JsonObject { ["release"] = "2" };
+        await server.SendOkAsync("PUT", "/v1/jobs", new JsonObject { ["Job"] = job }.ToJsonString());
+        await AdvanceAsync(server, "1.2s");
+
         Assert.Equal([("web", 0, "more allocations ran than the count of 1")], RowsOf(await RehearseAsync(server)));
+    }
+
+    [Theory]
+    [InlineData("ab", "service", 'a', 'b', true)]
+    [InlineData("ab", "batch", 'a', 'b', true)]
+    [InlineData("ab", "service", 'b', 'a', true)]
+    [InlineData("abc", "service", 'a', 'b', false)]
+    public async Task FailedWork_IsLost_IfTheDrainLeavesNoRoomForItsReschedule(string nodes, string type, char web, char db, bool isLost)
+    {
+        await using var server = await new RehearsalSeed(nodes).Job("web", $"{web}", 600).Job("db", $"{db}", 600, type).StartAsync();
+        await server.SendOkAsync("PUT", $"/_emulator/node/{IdOf(db)}/client", """{"Step": "set", "Job": "db", "ClientStatus": "failed"}""");
+
+        var report = await RehearseAsync(server);
+
+        Assert.Equal(
+            isLost ? [("db", 1, $"1 lost: failed work cannot be rescheduled; {NoMemory}")] : [],
+            RowsOf(report).Where(row => row.Job == "db"));
+        Assert.Equal(!isLost, report.Passed);
     }
 
     [Fact]
