@@ -2,9 +2,11 @@
 """Plays random histories of drains, failures and job changes on a real Nomad and on NomadNodes, and prints the differences.
 
 Each seed is one trial. Its states are compared after each step, up to the first difference. That counts only if the real server
-repeats its result, and NomadNodes never has it. A trial ends early at a step that can show a difference of docs/compatibility.md.
+repeats its result, and NomadNodes never has it. A trial ends early at a step that can show a difference of docs/compatibility.md,
+or at one of two steps that this tool cannot play alike on both servers. known_differences.py has all of them.
 
-Many trials share a server. With `--count 1` or `--trial`, one plays alone: confirm a difference in that way before you correct it.
+Many trials share a server, and wake all blocked evaluations after each step, which hides a missing wake-up.
+With `--count 1` or `--trial`, one plays alone: confirm a difference in that way before you correct it.
 Needs the package msgpack, and Nomad 1.9 or later on the PATH or in NOMAD_BIN. The exit code is 1 if a trial differs.
 """
 
@@ -58,8 +60,9 @@ def count_differences(comparison: Comparison, histories: list[History], options:
         show(comparison.shrink(result) if number < options.shrink else result)
 
     causes = Counter(result.trigger.__name__.replace("_", " ") for result in results if result.trigger and not result.differs)
-    causes["chance"] = len(suspects) - len(found)
-    print(f"{causes.total()} ended early: " + ", ".join(f"{count} by {cause}" for cause, count in causes.most_common()))
+    print(f"{causes.total()} ended early at a known step", *(f"{count} {cause}" for cause, count in causes.most_common()), sep="\n    ")
+    unconfirmed = [options.seed + results.index(suspect) for suspect in suspects if suspect not in found]
+    print(f"{len(unconfirmed)} ended early at a difference that did not repeat: {unconfirmed}")
     print(f"{sum(len(result.history.steps) for result in results)} of {sum(len(each.steps) for each in histories)} steps were played")
     return len(found)
 

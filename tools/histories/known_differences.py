@@ -75,7 +75,8 @@ def ended_batch_scaled_to_zero(change: Change) -> bool:
 
 
 def sticky_node_in_another_pool(change: Change) -> bool:
-    return "sticky" in change.traits and change.step[0] == "register" and change.step[1] in change.live and "pool" in change.step[2]
+    before, after = nodes_of(change.before), nodes_of(change.after)
+    return "sticky" in change.traits and any(before[name].pool != after[name].pool for name in change.live & before.keys() & after.keys())
 
 
 def update_on_overfull_node(change: Change) -> bool:
