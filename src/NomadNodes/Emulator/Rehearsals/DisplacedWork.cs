@@ -3,7 +3,7 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>The work that a rehearsal follows: that of the selected nodes, that of earlier drains, and what is evicted.</summary>
+/// <summary>The work that a rehearsal follows: that of all draining nodes, what is evicted, and what awaits a reschedule.</summary>
 internal sealed class DisplacedWork
 {
     private readonly HashSet<string> _drainingNodes;
