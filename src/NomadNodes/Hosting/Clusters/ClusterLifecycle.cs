@@ -47,9 +47,14 @@ internal sealed partial class ClusterLifecycle(
         agents.TurningOff = OnTurningOff;
         agents.TurnedOff = watches.CloseAt;
         replacer.Begin(options.Handover, opener.IsFromSeed);
-        var warnings = new DocumentErrors();
-        lag.Warn(warnings);
-        SeedCatalog.LogWarnings(warnings, logs);
+        // Stored data is ahead of a manual clock at most restarts, where scripts expect the banner as the first line.
+        if (opener.IsFromSeed)
+        {
+            var warnings = new DocumentErrors();
+            lag.Warn(warnings);
+            SeedCatalog.LogWarnings(warnings, logs);
+        }
+
         store.Observe(new StateObservers(failed, options.IsRehearsal ? [history] : [history, detectors, machines], agents, simulation));
         simulation.Start();
     }

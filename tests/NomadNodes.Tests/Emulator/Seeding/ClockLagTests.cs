@@ -30,6 +30,25 @@ public sealed class ClockLagTests
     }
 
     [Fact]
+    public async Task StartWithStoredData_LogsNothingBeforeTheBanner()
+    {
+        using var folder = new StorageDirectory();
+        ServerSettings Stored(ServerSettings settings) =>
+            settings with { Data = new() { Directory = folder.Path }, Clock = new() { Mode = ClockMode.Manual } };
+        await using (var first = await TestServer.StartAsync(Stored))
+        {
+            await ManualCluster.AdvanceAsync(first, "1h");
+            await ManualCluster.RunAsync(first, "web", "service");
+        }
+
+        var log = new ConcurrentQueue<string>();
+        await using var second = await TestServer.StartAsync(settings => Stored(settings) with { Log = new() }, log: log.Enqueue);
+
+        Assert.Empty(log);
+        Assert.Equal("running", (await second.SendOkAsync("GET", "/v1/job/web/deployment")).GetProperty("Status").GetString());
+    }
+
+    [Fact]
     public async Task StartAndReset_WarnOfALaterDrain()
     {
         using var folder = new StorageDirectory();
