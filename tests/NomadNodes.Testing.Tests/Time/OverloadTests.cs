@@ -5,6 +5,9 @@ using NomadNodes.Testing.Control;
 namespace NomadNodes.Testing.Tests.Time;
 
 /// <summary>Each reading of the real time takes half a second, so the looks of one silence need far longer than the patience.</summary>
+/// <remarks>
+/// The patience lasts only a moment here. The test's thread can be without a core for that long, so it must not count as the service.
+/// </remarks>
 public sealed class OverloadTests : IAsyncLifetime
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
@@ -21,6 +24,7 @@ public sealed class OverloadTests : IAsyncLifetime
         await using var nomad = Connect();
         var time = nomad.Clock.Provider;
         var start = time.GetUtcNow();
+        ServiceThreads.Unmark();
 
         await nomad.Clock.RunForAsync(Minute);
 
@@ -43,6 +47,7 @@ public sealed class OverloadTests : IAsyncLifetime
     {
         await using var nomad = Connect();
         _ = nomad.Clock.Provider;
+        ServiceThreads.Unmark();
 
         var error = await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Clock.RunAsync(new TaskCompletionSource().Task));
 
