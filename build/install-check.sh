@@ -1,7 +1,9 @@
 #!/usr/bin/env bash
 # Runs the manual's commands that clone, build and install NomadNodes, and those that create the projects of the guides.
 # They get an empty home folder, and clone the last commit of this repository. Needs Linux, git, curl and Python 3.11 with venv.
+# Usage: build/install-check.sh [OUT]. With OUT, what they build replaces OUT/packages and OUT/files, for other checks.
 set -euo pipefail
+out=${1:+$(realpath -m "$1")}
 cd "$(dirname "$0")/.."
 source build/common.sh
 scratch=$(mktemp -d)
@@ -68,6 +70,14 @@ printed() {
     grep -qE "$1" "$log" || fail "the output does not match '$1'"
 }
 
+# keep FOLDER NAME
+keep() {
+    [ -n "$out" ] || return 0
+    mkdir -p "$out"
+    rm -rf "${out:?}/$2"
+    cp -r "$1" "$out/$2"
+}
+
 # The new user keeps this machine's package sources, and reads the packages in its cache, except for earlier builds of ours.
 mkdir -p "$scratch/home/.nuget" "$scratch/cache"
 cp -rL "$HOME/.nuget/NuGet" "$scratch/home/.nuget"
@@ -103,13 +113,13 @@ installed ~/.dotnet/tools
 
 cd ~/nomadnodes
 run docs/install.md Packages
+# A user's build is not strict, so it passes with such warnings.
+! grep -q 'warning NU5' "$log" || fail "NuGet warns about the contents of a package"
+keep ~/nomadnodes-packages packages
 run docs/install.md "One file"
 installed ~/.local/bin
-run docs/install.md "A wheel for Python"
-ls wheels/pytest_nomadnodes-*.whl >"$log"
-# build/npm-archives-check.sh follows the rest of this section.
-run docs/install.md "Archives for npm"
-ls artifacts/npm/nomadnodes-linux-*.tgz >"$log"
+# build/npm-archives-check.sh follows "Archives for npm" with this folder's file.
+keep artifacts/files files
 run docs/ci.md "Get the program"
 installed ~/nomadnodes/server
 

@@ -14,6 +14,8 @@ server_log=$scratch/log
 cp -r fixtures/javascript/tests/* docs/javascript.md tests/fixtures/javascript/package-lock.json "$scratch"
 # Vitest and Jest would take their settings from the original.
 jq '{name, dependencies}' tests/fixtures/javascript/package.json >"$scratch/package.json"
+# If tests/fixtures/javascript/run.sh has installed these packages, npm only compares them with the lock file.
+[ ! -d tests/fixtures/javascript/node_modules ] || cp -a tests/fixtures/javascript/node_modules "$scratch"
 cd "$scratch"
 archive=$(npm pack --loglevel=error "$repository/fixtures/javascript")
 npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "./$archive" >/dev/null

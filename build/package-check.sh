@@ -3,10 +3,11 @@
 # test framework, and the tests of services that use other versions of the packages that the server's library references. build/install-check.sh uses a clone.
 # Each C# example of the guides on time, faults, checks and clutter runs as a test. An example without a class gets the cluster that docs/testing.md describes.
 # The examples of that page are only compiled. Each test framework that the page names runs a passing and a failing sweep.
+# Usage: build/package-check.sh [FOLDER]. Without a folder of packages, it packs the solution into artifacts/packages.
 set -euo pipefail
+packages=${1:+$(realpath -e "$1")}
 cd "$(dirname "$0")/.."
 source build/common.sh
-packages=$repository/artifacts/packages
 scratch=$(mktemp -d)
 trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$scratch"' EXIT
 
@@ -26,8 +27,11 @@ answers() {
     echo "answers: $*"
 }
 
-rm -rf "$packages"
-compile pack NomadNodes.sln --no-restore -c Release -o "$packages" -v quiet
+if [ -z "$packages" ]; then
+    packages=$repository/artifacts/packages
+    rm -rf "$packages"
+    compile pack NomadNodes.sln --no-restore -c Release -o "$packages" -v quiet
+fi
 version=$(ls "$packages"/nomadnodes.[0-9]*.nupkg | sed 's/.*nomadnodes.\(.*\).nupkg/\1/')
 
 cp -r build/package-check/* "$scratch"

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Makes the self-contained file for this Linux machine and runs it without .NET: it serves the demo, and keeps a write over a restart.
-# Usage: build/single-file-check.sh [OUT]. With OUT, the file stays in that folder.
+# Runs the self-contained file for this Linux machine without .NET: it serves the demo, and keeps a write over a restart.
+# Usage: build/single-file-check.sh FILE, in the folder where build/single-files.sh has made it.
 set -euo pipefail
-out=${1:+$(realpath -m "$1")}
+[ -f "${1:-}" ] || { echo "Usage: build/single-file-check.sh FILE, with a file of build/single-files.sh" >&2; exit 2; }
+program=$(realpath "$1")
 cd "$(dirname "$0")/.."
 source build/common.sh
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1
@@ -29,11 +30,7 @@ expect() {
     [[ $(curl -sSf --max-time 60 "$address$1") == *"$2"* ]] || fail "$1 lacks $2"
 }
 
-system=linux-x64
-[ "$(uname -m)" != aarch64 ] || system=linux-arm64
-build/single-files.sh "${out:=$scratch}" "$system"
-program=$out/nomadnodes-$system
-cmp THIRD-PARTY-NOTICES.txt "$out/THIRD-PARTY-NOTICES.txt"
+cmp THIRD-PARTY-NOTICES.txt "${program%/*}/THIRD-PARTY-NOTICES.txt"
 cd "$scratch"
 
 start
