@@ -48,9 +48,9 @@ for instruction in "${instructions[@]}"; do
         "sdk ARG TARGETARCH") environment+=("TARGETARCH=$architecture") ;;
         "sdk WORKDIR "*) folder=$scratch/build${words[1]} ;;
         "sdk COPY "*) copy "${words[@]:1}" ;;
-        # A container does not get the variables that make a build strict.
+        # A container does not get the variables that make a build strict. In .ci/run, tests with time limits run beside this build.
         "sdk RUN "*)
-            env -C "$folder" -u CI -u StrictBuild "${environment[@]}" sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 ||
+            env -C "$folder" -u CI -u StrictBuild "${environment[@]}" nice -n 19 sh -c "${instruction#RUN }" >"$scratch/log" 2>&1 ||
                 fail "$instruction"
             ;;
         "file COPY --from=single-file "* | "image COPY --from=build "*) cp -aT "$scratch/build${words[-2]}" "$scratch/$stage${words[-1]}" ;;
