@@ -24,7 +24,8 @@ shellcheck "${shell[@]}"
 actionlint .github/workflows/*.yml samples/github-actions/*.yml
 
 use_new_go
-unformatted=$(gofmt -l bench fixtures samples tests)
+mapfile -t go < <(files '*.go')
+unformatted=$(gofmt -l "${go[@]}")
 [ -z "$unformatted" ] || fail "run gofmt -w on: $unformatted"
 
 mapfile -t javascript < <(files '*.js' && files '*.[cm]js')
