@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the manual's commands that clone, build and install NomadNodes, and those that create the projects of the guides.
 # They get an empty home folder, and clone the last commit of this repository. Needs Linux, git, curl and Python 3.11 with venv.
-# Usage: build/install-check.sh [OUT]. With OUT, what they build replaces OUT/packages and OUT/files, for other checks.
+# Usage: build/install-check.sh [OUT]. It replaces OUT/packages and OUT/files with the built packages and file, for other checks.
 set -euo pipefail
 out=${1:+$(realpath -m "$1")}
 cd "$(dirname "$0")/.."
@@ -70,7 +70,7 @@ printed() {
     grep -qE "$1" "$log" || fail "the output does not match '$1'"
 }
 
-# keep FOLDER NAME
+# keep FOLDER NAME: copies the folder to OUT/NAME, if OUT is given.
 keep() {
     [ -n "$out" ] || return 0
     mkdir -p "$out"

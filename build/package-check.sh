@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Uses the packages from outside the repository: the command, a program that references the packages alone, the examples of the manual, sweeps under each
-# test framework, and the tests of services that use other versions of the packages that the server's library references. build/install-check.sh uses a clone.
+# test framework, and the tests of services that use other versions of the packages that the server's library references.
 # Each C# example of the guides on time, faults, checks and clutter runs as a test. An example without a class gets the cluster that docs/testing.md describes.
 # The examples of that page are only compiled. Each test framework that the page names runs a passing and a failing sweep.
 # Usage: build/package-check.sh [FOLDER]. Without a folder of packages, it packs the solution into artifacts/packages.

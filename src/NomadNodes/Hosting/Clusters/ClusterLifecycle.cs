@@ -47,7 +47,7 @@ internal sealed partial class ClusterLifecycle(
         agents.TurningOff = OnTurningOff;
         agents.TurnedOff = watches.CloseAt;
         replacer.Begin(options.Handover, opener.IsFromSeed);
-        // Stored data is ahead of a manual clock at most restarts, where scripts expect the banner as the first line.
+        // Stored data is often ahead of a manual clock. A warning would precede the banner, which scripts read as the first line.
         if (opener.IsFromSeed)
         {
             var warnings = new DocumentErrors();
