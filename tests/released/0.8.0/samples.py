@@ -4,31 +4,14 @@
 The npm package of that release, and the one of this checkout, must find a server's archive of 0.8.0. Needs pytest, go and node.
 """
 
-import itertools
-import json
-import shutil
 import sys
 
-from common.release import FOLDER
-from common.samples import main, passes
-
-
-def install_archives(program, folder):
-    for system, cpu in itertools.product(["linux", "linux-musl", "osx"], ["x64", "arm64"]):
-        archive = folder / f"node_modules/nomadnodes-{system}-{cpu}"
-        archive.mkdir()
-        (archive / "package.json").write_text(json.dumps({"name": archive.name, "version": "0.8.0", "bin": {"nomadnodes": "nomadnodes"}}))
-        (archive / "nomadnodes").symlink_to(program)
+from common.archives import passes_with_archives
+from common.samples import main
 
 
 def npm(program, folder):
-    projects = [folder / "npm", folder / "upgraded"]
-    shutil.copytree(*projects, ignore=shutil.ignore_patterns("node_modules"))
-    shutil.copytree(FOLDER.parents[2] / "fixtures/javascript", folder / "upgraded/node_modules/nomadnodes")
-    for project in projects:
-        install_archives(program, project)
-    # The program in this folder always fails.
-    return [passes(["node", "--test"], project, first_on_path=folder) for project in projects]
+    return passes_with_archives(program, folder, "0.8.0", command_of=lambda _archive: "nomadnodes")
 
 
 if __name__ == "__main__":
