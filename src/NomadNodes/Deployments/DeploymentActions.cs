@@ -60,10 +60,7 @@ internal sealed class DeploymentActions(StateStore store, Func<Guid> newId)
                 StatusDescription = isPaused ? DeploymentStatus.PausedDescription : DeploymentStatus.RunningDescription,
                 TaskGroups = new SortedDictionary<string, DeploymentState>(
                     deployment.TaskGroups!.ToDictionary(
-                        static group => group.Key,
-                        group => group.Value.RequireProgressBy.IsZero
-                            ? group.Value
-                            : group.Value with { RequireProgressBy = write.Now.AddNanoseconds(group.Value.ProgressDeadline) }),
+                        static group => group.Key, group => DeploymentRules.WithNewDeadline(group.Value, write.Now)),
                     StringComparer.Ordinal),
                 ModifyIndex = write.Index,
                 ModifyTime = write.Now.ToUnixNanoseconds(),

@@ -16,15 +16,15 @@ internal static class DeploymentPromotion
         var groups = new SortedDictionary<string, DeploymentState>(StringComparer.Ordinal);
         foreach (var (name, state) in deployment.TaskGroups!)
         {
-            groups[name] = DeploymentRules.AwaitsPromotion(state) && isPromoted(name) ? state with { Promoted = true } : state;
+            // Nomad: a group without canaries is promoted, too, and each promotion gives the group new time for its progress.
+            groups[name] = isPromoted(name) ? DeploymentRules.WithNewDeadline(state, write.Now) with { Promoted = true } : state;
         }
 
+        var keepsDescription = deployment.Status == DeploymentStatus.Paused || groups.Values.Any(DeploymentRules.AwaitsPromotion);
         var stored = deployment with
         {
             TaskGroups = groups,
-            StatusDescription = groups.Values.Any(DeploymentRules.AwaitsPromotion)
-                ? deployment.StatusDescription
-                : DeploymentStatus.RunningDescription,
+            StatusDescription = keepsDescription ? deployment.StatusDescription : DeploymentStatus.RunningDescription,
             ModifyIndex = write.Index,
             // Nomad: a promotion clears the time until the next change.
             ModifyTime = 0,

@@ -77,6 +77,10 @@ internal static class DeploymentRules
         return (DeploymentStatus.ProgressDeadlineDescription, late.Any(state => state.AutoRevert));
     }
 
+    /// <summary>Gives a group its whole progress deadline again, if that deadline has begun.</summary>
+    public static DeploymentState WithNewDeadline(DeploymentState state, Timestamp now) =>
+        state.RequireProgressBy.IsZero ? state : state with { RequireProgressBy = now.AddNanoseconds(state.ProgressDeadline) };
+
     /// <summary>Gets the number of healthy allocations.</summary>
     public static long Healthy(Deployment deployment) => (deployment.TaskGroups?.Values ?? []).Sum(state => state.HealthyAllocs);
 
@@ -116,7 +120,9 @@ internal static class DeploymentRules
                select entry.Value;
     }
 
-    private static bool HasDeadline(DeploymentState state) => state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state);
+    // Nomad: a deadline of 0 never passes. Stored data can have a RequireProgressBy all the same.
+    private static bool HasDeadline(DeploymentState state) =>
+        state.ProgressDeadline > 0 && state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state);
 
     private static bool IsShort(DeploymentState state) =>
         state.HealthyAllocs < (AwaitsPromotion(state) ? state.DesiredCanaries : state.DesiredTotal);

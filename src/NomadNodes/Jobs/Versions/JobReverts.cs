@@ -42,7 +42,7 @@ internal sealed class JobReverts(StateStore store, Func<Guid> newId)
 
             var registration = new JobRegistrationRequest(older with { Stable = false, VersionTag = null })
             {
-                Submission = write.JobSubmissions.Find(key)?.Versions?.FirstOrDefault(one => one.Version == older.Version),
+                Submission = JobVersions.SubmissionOf(write, older),
             };
             return JobRegistration.Register(write, registration, job, newId().ToString());
         });

@@ -74,6 +74,10 @@ internal static class JobVersions
             write.Index);
     }
 
+    /// <summary>Gets the source text of a stored version, or null if it has none.</summary>
+    public static JobSubmission? SubmissionOf(WriteTransaction write, Job version) => write.JobSubmissions
+        .Find(new JobKey(version.Namespace, version.ID))?.Versions?.FirstOrDefault(one => one.Version == version.Version);
+
     /// <summary>Gets all versions, the latest one first.</summary>
     public static IEnumerable<Job> Of(WriteTransaction write, Job job) =>
         [job, .. write.JobHistories.Find(new JobKey(job.Namespace, job.ID))?.Versions ?? []];
