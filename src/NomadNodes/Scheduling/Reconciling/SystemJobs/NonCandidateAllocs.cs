@@ -51,9 +51,17 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
         }
     }
 
-    /// <summary>Nomad: an allocation of an older version must stop if the new version cannot run on the node, except in a drain.</summary>
+    /// <summary>
+    /// Nomad: an allocation of an older version must stop if the new version cannot run on the node, except in a drain. On a node that
+    /// returns from a disconnection, it stays until the node is ready, so its deployment waits.
+    /// </summary>
     private bool MustLeave(Allocation alloc, Node node)
     {
+        if (node.Status == NodeStatus.Initializing && Reconnection.IsReturning(run, alloc))
+        {
+            return false;
+        }
+
         var mayKeepVersion =
             AllocClassifier.IsCurrent(alloc, job) || run.Inputs.Version.Has(VersionRules.IneligibleNodesKeepOldSystemVersions);
         return node.DrainStrategy is null && !(job.Reaches(node) && mayKeepVersion);

@@ -23,7 +23,7 @@ internal sealed class SystemGroup(
     private long Total { get; set; }
 
     /// <summary>Gets whether the group does not change, except for allocations that leave their node.</summary>
-    internal bool IsSettled => Update.InPlace.Count == 0 && _placements.ChangesNothing && !Update.AwaitsCanaries;
+    internal bool IsSettled => _placements.ChangesNothing && !Update.HasOldVersions;
 
     internal bool IsPlacing => _placements.HasRequests;
 

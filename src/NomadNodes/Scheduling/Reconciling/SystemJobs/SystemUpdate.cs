@@ -19,7 +19,11 @@ internal sealed class SystemUpdate(
     /// <summary>Gets the allocations that receive the new version without a restart.</summary>
     internal List<Allocation> InPlace { get; } = [];
 
-    internal bool AwaitsCanaries => _awaitingCanaries.Count > 0;
+    /// <summary>
+    /// Gets whether allocations of an older version exist. The healthy ones of a deployment do not show that, because they include those of
+    /// nodes that have left.
+    /// </summary>
+    internal bool HasOldVersions { get; private set; }
 
     internal bool HasDeployment => staggered is null && DeploymentPlan.HasRollingUpdate(job, group);
 
@@ -29,6 +33,7 @@ internal sealed class SystemUpdate(
     /// <summary>Adds a live allocation of an older version.</summary>
     internal void Add(PlacementNode node, Allocation alloc)
     {
+        HasOldVersions = true;
         if (!NeedsReplacement(alloc))
         {
             InPlace.Add(alloc);
@@ -73,11 +78,9 @@ internal sealed class SystemUpdate(
             desired = Math.Min(desired, Math.Max(group.Update.MaxParallel, deployments.StateOf(group.Name)?.DesiredCanaries ?? 0));
         }
 
-        var placed = run.Allocs.Count(alloc =>
-            alloc.TaskGroup == group.Name
-            && !alloc.IsTerminal
-            && alloc.DeploymentStatus is { Canary: true }
-            && alloc.DeploymentID == deployments.CurrentId);
+        // Nomad: the number falls when nodes leave, but does not rise when others join.
+        desired = deployments.LimitCanaries(group.Name, desired);
+        var placed = Deployed().Count(alloc => alloc.DeploymentStatus is { Canary: true });
         var canaries = deployments.IsHalted ? 0 : (int)Math.Clamp(Math.Min(desired - placed, RollingLimit()), 0, _awaitingCanaries.Count);
         placements.AddCanaries(_awaitingCanaries.Take(canaries));
         changes.Counts.DestructiveUpdate += _awaitingCanaries.Count;
@@ -86,12 +89,10 @@ internal sealed class SystemUpdate(
     }
 
     /// <summary>Nomad: allocations of the deployment that are not healthy yet are subtracted from the limit.</summary>
-    private long RollingLimit() => HasDeployment
-        ? group.Update!.MaxParallel
-            - run.Allocs.Count(alloc =>
-                alloc.TaskGroup == group.Name
-                && !alloc.IsTerminal
-                && alloc.DeploymentID == deployments.CurrentId
-                && alloc.DeploymentStatus?.Healthy is null)
-        : long.MaxValue;
+    private long RollingLimit() =>
+        HasDeployment ? group.Update!.MaxParallel - Deployed().Count(alloc => alloc.DeploymentStatus?.Healthy is null) : long.MaxValue;
+
+    /// <summary>Gets the live allocations of the deployment, without those that this plan stops, such as on a lost node.</summary>
+    private IEnumerable<Allocation> Deployed() => run.Allocs.Where(alloc =>
+        alloc.TaskGroup == group.Name && alloc.DeploymentID == deployments.CurrentId && !alloc.IsTerminal && !run.Plan.Ends(alloc.ID));
 }

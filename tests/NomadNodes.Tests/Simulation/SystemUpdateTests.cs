@@ -1,0 +1,87 @@
+using NomadNodes.Deployments;
+using NomadNodes.Model;
+using NomadNodes.Nodes;
+
+namespace NomadNodes.Tests.Simulation;
+
+/// <summary>The update of a system job while its nodes leave, return and join.</summary>
+public sealed class SystemUpdateTests
+{
+    private const string Halves = """ "Update": {"MaxParallel": 4, "Canary": 50} """;
+
+    [Fact]
+    public async Task LostCanary_LowersTheNumberOfCanaries()
+    {
+        await using var cluster = await BeginUpdateAsync(nodes: 3, Halves);
+        Assert.Equal(2, StateOf(cluster).DesiredCanaries);
+
+        await LoseAsync(cluster, cluster.Live.First(alloc => alloc.Job!.Version == 1));
+
+        Assert.Equal(1, StateOf(cluster).DesiredCanaries);
+        Assert.Null((await cluster.Bench.Get<DeploymentActions>().PromoteAsync(cluster.Deployments[0].ID, groups: null)).Error);
+    }
+
+    [Fact]
+    public async Task NewNode_AddsNoCanary()
+    {
+        await using var cluster = await BeginUpdateAsync(nodes: 2, Halves);
+
+        await cluster.RegisterNodeAsync(3);
+        await cluster.AdvanceAsync(60);
+
+        Assert.Single(cluster.Live, alloc => alloc.DeploymentStatus!.Canary);
+        Assert.Single(cluster.Live, alloc => alloc.Job!.Version == 0);
+    }
+
+    [Fact]
+    public async Task PausedDeployment_WaitsForTheOldVersion_ThoughItCountsEnoughHealthyAllocations()
+    {
+        await using var cluster = await BeginUpdateAsync(nodes: 2, """ "Update": {"MaxParallel": 1} """, seconds: 0);
+        await cluster.Bench.Get<DeploymentActions>().PauseAsync(cluster.Deployments[0].ID, isPaused: true);
+        await cluster.AdvanceAsync(60);
+
+        await LoseAsync(cluster, cluster.Live.Single(alloc => alloc.Job!.Version == 1));
+
+        Assert.Equal(StateOf(cluster).DesiredTotal, StateOf(cluster).HealthyAllocs);
+        Assert.Equal(DeploymentStatus.Paused, cluster.Deployments[0].Status);
+    }
+
+    [Fact]
+    public async Task Deployment_IncludesANodeThatReturnsFromADisconnection()
+    {
+        const string Patient = """ "Disconnect": {"LostAfter": 3600000000000} """;
+        await using var cluster = await LiveCluster.StartAsync(nodes: 2, new() { Realistic = true });
+        await RegisterAsync(cluster, Patient, revision: 0, seconds: 60);
+        await cluster.SilenceAsync(1, silent: true);
+        await cluster.AdvanceAsync(180);
+        await RegisterAsync(cluster, Patient, revision: 1, seconds: 60);
+
+        await cluster.SilenceAsync(1, silent: false);
+        await cluster.AdvanceAsync(180);
+
+        Assert.Equal(DeploymentStatus.Successful, cluster.Deployments[0].Status);
+        Assert.Equal(2, StateOf(cluster).HealthyAllocs);
+    }
+
+    private static async Task<LiveCluster> BeginUpdateAsync(int nodes, string group, double seconds = 60)
+    {
+        var cluster = await LiveCluster.StartAsync(nodes, new() { UseJobTimes = true });
+        await RegisterAsync(cluster, group, revision: 0, seconds: 60);
+        await RegisterAsync(cluster, group, revision: 1, seconds);
+        return cluster;
+    }
+
+    private static async Task RegisterAsync(LiveCluster cluster, string group, int revision, double seconds)
+    {
+        await cluster.RegisterAsync(group, """ "Type": "system" """, $$""" "Env": {"V": "{{revision}}"} """);
+        await cluster.AdvanceAsync(seconds);
+    }
+
+    private static async Task LoseAsync(LiveCluster cluster, Allocation alloc)
+    {
+        await cluster.Bench.Get<NodeAgents>().ReportStatusAsync(UuidKey.Of(alloc.NodeID), NodeStatus.Down);
+        await cluster.AdvanceAsync(60);
+    }
+
+    private static DeploymentState StateOf(LiveCluster cluster) => cluster.Deployments[0].TaskGroups!["g"];
+}
