@@ -158,6 +158,30 @@ public sealed class ReschedulingTests
         Assert.Equal(30 * Make.Second, Rescheduling.Delay(alloc, policy, failedAt: 51 * Make.Second));
     }
 
+    [Fact]
+    public void FibonacciDelay_StartsAgainWithTwoShortDelays()
+    {
+        var policy = new ReschedulePolicy
+        {
+            Delay = 5 * Make.Second,
+            DelayFunction = "fibonacci",
+            MaxDelay = 12 * Make.Second,
+            Unlimited = true,
+        };
+        var alloc = new Allocation();
+        List<long> delays = [];
+        var now = 0L;
+
+        foreach (var lifetime in (int[])[1, 1, 1, 1, 13, 1, 1, 1])
+        {
+            now += lifetime * Make.Second;
+            alloc = new Allocation { RescheduleTracker = Rescheduling.Track(alloc with { ModifyTime = now }, policy, now) };
+            delays.Add(alloc.RescheduleTracker.Events![^1].Delay / Make.Second);
+        }
+
+        Assert.Equal([5, 5, 10, 12, 5, 5, 10, 12], delays);
+    }
+
     private Job Failed(string type, int count = 1)
     {
         var job = _world.Put(Make.Job(type: type, count: count));

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Tests.Simulation;
 
@@ -29,5 +30,28 @@ public sealed class RepeatedDisconnectionTests
 
             Assert.Equal((original, original), (replacement.PreviousAllocation, Assert.Single(cluster.Live).ID));
         }
+    }
+
+    [Theory]
+    [InlineData("keep_original")]
+    [InlineData("keep_replacement")]
+    public async Task Original_Stays_IfItsReplacementWasReplacedToo(string strategy)
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await cluster.RegisterAsync($$""" "Disconnect": {"LostAfter": 3600000000000, "Reconcile": "{{strategy}}"}""");
+        await cluster.AdvanceAsync(10);
+        var original = Assert.Single(cluster.Live).ID;
+        await cluster.RegisterNodeAsync(2);
+        await cluster.SilenceAsync(1, silent: true);
+        await cluster.AdvanceAsync(180);
+        await cluster.RegisterNodeAsync(3);
+        await cluster.DrainAsync(2, new DrainSpec(3_600_000_000_000, IgnoreSystemJobs: false));
+        await cluster.AdvanceAsync(60);
+        Assert.Equal(2, cluster.Live.Count);
+
+        await cluster.SilenceAsync(1, silent: false);
+        await cluster.AdvanceAsync(180);
+
+        Assert.Equal(original, Assert.Single(cluster.Live).ID);
     }
 }

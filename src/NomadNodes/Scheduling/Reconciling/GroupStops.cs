@@ -89,7 +89,7 @@ internal static class Surplus
 {
     /// <summary>
     /// Nomad: allocations that must leave their node anyway come first, then older versions whose name also has a newer one, and then those
-    /// with the highest index in their name.
+    /// with the highest index in their name. Of two with one name, the one that has come back from a disconnection stays.
     /// </summary>
     internal static List<Allocation> Choose(Job job, IEnumerable<Allocation> migrating, IEnumerable<Allocation> others, int count)
     {
@@ -103,6 +103,7 @@ internal static class Surplus
         var ordered = staying
             .OrderByDescending(alloc => !AllocClassifier.IsCurrent(alloc, job) && newNames.Contains(alloc.Name))
             .ThenByDescending(alloc => NameIndex.Of(alloc.Name))
+            .ThenBy(alloc => alloc.WasUnknown)
             .ThenBy(alloc => alloc.CreateIndex)
             .ThenBy(alloc => alloc.ID, StringComparer.Ordinal);
         return [.. migrating.Concat(ordered).Take(count)];

@@ -48,7 +48,7 @@ internal static class Rescheduling
         var delay = policy.DelayFunction switch
         {
             "exponential" => GoDuration.Add(events[^1].Delay, events[^1].Delay),
-            "fibonacci" when events.Count > 1 => GoDuration.Add(events[^1].Delay, events[^2].Delay),
+            "fibonacci" when events.Count > 1 && !HasBegunAgain(events, policy) => GoDuration.Add(events[^1].Delay, events[^2].Delay),
             _ => policy.Delay,
         };
         if (policy.MaxDelay == 0 || delay <= policy.MaxDelay)
@@ -71,6 +71,10 @@ internal static class Rescheduling
         var latest = new RescheduleEvent { RescheduleTime = now, PrevAllocID = previous.ID, PrevNodeID = previous.NodeID, Delay = delay };
         return new RescheduleTracker { Events = [.. past, latest], LastReschedule = "ok" };
     }
+
+    /// <summary>Nomad: a Fibonacci series that begins again after its maximum has the initial delay twice, as at its start.</summary>
+    private static bool HasBegunAgain(IReadOnlyList<RescheduleEvent> events, ReschedulePolicy policy) =>
+        events[^2].Delay == policy.MaxDelay && events[^1].Delay == policy.Delay;
 
     private static IEnumerable<RescheduleEvent> Recent(Allocation alloc, ReschedulePolicy policy, long failedAt) =>
         (alloc.RescheduleTracker?.Events ?? []).Where(past => failedAt - past.RescheduleTime < policy.Interval);
