@@ -27,6 +27,23 @@ public sealed class FilledNodeApiTests
         Assert.Equal(expected, (await server.ReadNodeAsync()).GetProperty("Attributes").GetProperty("kernel.arch").GetString());
     }
 
+    [Theory]
+    [InlineData("""{"raw_exec": {"Detected": true, "Healthy": true}}""", "driver.raw_exec", 0)]
+    [InlineData("""{"podman": {"Detected": true, "Healthy": true}, "docker": {"Detected": false}}""", "driver.podman", 0)]
+    [InlineData("""{"docker": {"Detected": true, "Healthy": true}}""", "driver.docker driver.docker.version", 1)]
+    [InlineData("{}", "driver.docker driver.docker.version driver.exec driver.raw_exec", 1)]
+    public async Task GivenDrivers_AreTheOnlyOnes(string drivers, string attributes, int dockerAllocs)
+    {
+        await using var server = await StartAsync();
+
+        await AddNodeAsync(server, members: $""" "Drivers": {drivers}, """);
+        await RunAsync(server, "web", "service");
+
+        var names = (await server.ReadNodeAsync()).GetProperty("Attributes").EnumerateObject().Select(attribute => attribute.Name);
+        Assert.Equal(attributes.Split(' '), names.Where(name => name.StartsWith("driver.", StringComparison.Ordinal)).Order());
+        Assert.Equal(dockerAllocs, (await RunningAsync(server, "web")).Count);
+    }
+
     [Fact]
     public async Task CpuAttributes_AgreeWithTheResources()
     {

@@ -29,6 +29,20 @@ public sealed class OlderResponsesTests
     }
 
     [Theory]
+    [InlineData("1.9", "null")]
+    [InlineData("1.11", "{}")]
+    public async Task NodeWithoutHostVolumes_HasNullUpToNomad19(string version, string expected)
+    {
+        await using var server = await StartAsync(version);
+        await ManualCluster.AddNodeAsync(server);
+
+        Assert.Equal(expected, (await server.ReadNodeAsync()).GetProperty("HostVolumes").GetRawText());
+        Assert.Equal(expected, (await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("HostVolumes").GetRawText());
+        var ofPool = await server.SendOkAsync("GET", "/v1/node/pool/default/nodes");
+        Assert.Equal(expected, ofPool[0].GetProperty("HostVolumes").GetRawText());
+    }
+
+    [Theory]
     [InlineData("gzip")]
     [InlineData("deflate")]
     public async Task CompressedStream_DeliversEachLineAtOnce_AndEndsAtAReset(string coding)

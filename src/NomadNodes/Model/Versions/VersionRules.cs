@@ -38,6 +38,7 @@ internal static class VersionRules
     public static VersionRange AgentsFillResources => UpTo(V1_6);
     public static VersionRange CpuStaysAsSent => UpTo(V1_6);
     public static VersionRange EmptyTopologyIsNull => Between(V1_7, V1_9);
+    public static VersionRange EmptyHostVolumesAreNull => UpTo(V1_9);
     public static VersionRange TopologyHasNodeIds => Only(V1_7);
     public static VersionRange NetworksHaveEmptyMembers => UpTo(V1_7);
     public static VersionRange DrainAccessorIsBare => UpTo(V1_6);
@@ -76,6 +77,7 @@ internal static class VersionRules
     public static VersionRange DrainedBatchIsReplaced => UpTo(V1_9);
     public static VersionRange NextEvaluationReplacesDrainedBatch => Only(V1_11);
     public static VersionRange StoppedBatchCountsAsFinished => UpTo(V1_9);
+    public static VersionRange BatchScaledToZeroKeepsEndedWork => UpTo(V1_9);
     public static VersionRange StopDoesNotSetReschedule => UpTo(V1_9);
     public static VersionRange StoppedBatchIgnoresReschedule => UpTo(V1_9);
     public static VersionRange JobStatusIgnoresDeployments => UpTo(V1_11);
