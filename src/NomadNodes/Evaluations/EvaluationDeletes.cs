@@ -1,13 +1,12 @@
 using NomadNodes.Errors;
 using NomadNodes.Filtering;
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Evaluations;
 
-/// <summary>
-/// Deletes evaluations. Nomad: this is possible only while the broker is paused, and only for evaluations that have ended.
-/// </summary>
+/// <summary>Deletes evaluations. Nomad: this is possible only while the broker is paused.</summary>
 internal sealed class EvaluationDeletes(StateStore store)
 {
     /// <summary>Deletes either all evaluations or none.</summary>
@@ -26,9 +25,9 @@ internal sealed class EvaluationDeletes(StateStore store)
                 return EvaluationErrors.NotFoundOnDelete;
             }
 
-            if (!IsOver(write, eval))
+            if (!IsSafeToDelete(write, eval))
             {
-                return EvaluationErrors.NotOver(eval.ID);
+                return EvaluationErrors.NotSafeToDelete(eval.ID);
             }
 
             found.Add(eval);
@@ -37,7 +36,7 @@ internal sealed class EvaluationDeletes(StateStore store)
         return found;
     });
 
-    /// <summary>Deletes the evaluations that match a filter and have ended.</summary>
+    /// <summary>Deletes the evaluations that match a filter and are safe to delete.</summary>
     /// <param name="filterText">The filter expression, which must not be empty.</param>
     /// <param name="ns">The namespace, or <c>*</c> for all namespaces.</param>
     public Task<Outcome<EvaluationsDeleted>> DeleteAsync(string filterText, string ns) => DeleteAsync(write =>
@@ -56,7 +55,7 @@ internal sealed class EvaluationDeletes(StateStore store)
             }
 
             // Nomad: an evaluation for which the filter fails does not match.
-            if (filter.Matches(eval, out _) && IsOver(write, eval))
+            if (filter.Matches(eval, out _) && IsSafeToDelete(write, eval))
             {
                 found.Add(eval);
             }
@@ -79,17 +78,33 @@ internal sealed class EvaluationDeletes(StateStore store)
             }
 
             var index = evals.Count == 0 ? 0 : write.NextIndex();
+            var effects = new JobEffects(write);
             foreach (var eval in evals)
             {
                 write.Evals.Remove(UuidKey.Of(eval.ID), index);
+                if (!eval.IsTerminal)
+                {
+                    effects.Touch(new JobKey(eval.Namespace, eval.JobID));
+                }
             }
 
+            effects.Store(EventType.EvaluationUpdated);
             return new EvaluationsDeleted(evals.Count, index);
         });
 
-    private static bool IsOver(WriteTransaction write, Evaluation eval) =>
-        eval.IsTerminal
-        && write.AllocsOfEval(UuidKey.Of(eval.ID)).All(alloc => alloc.IsTerminal && alloc.ClientStatus != AllocClientStatus.Running);
+    /// <summary>Nomad: the status of the evaluation does not matter, and neither do allocations that have not started.</summary>
+    private static bool IsSafeToDelete(WriteTransaction write, Evaluation eval)
+    {
+        var job = write.Jobs.Find(new JobKey(eval.Namespace, eval.JobID));
+        if (job is null || job.Stop || job.Status == JobStatus.Dead)
+        {
+            return true;
+        }
+
+        return !write.AllocsOfEval(UuidKey.Of(eval.ID)).Any(alloc =>
+            alloc.ClientStatus is AllocClientStatus.Running or AllocClientStatus.Unknown
+            || RescheduleRules.AwaitsReplacement(alloc, job, write.Now));
+    }
 }
 
 /// <summary>The body of a request to delete evaluations, by ID or by a filter.</summary>

@@ -32,8 +32,9 @@ internal static class EvaluationDocs
 
     public static readonly EndpointDoc Delete = new("Delete evaluations")
     {
-        Description = "With IDs, either all evaluations are deleted or none. With a filter, the matching evaluations that have ended are "
-            + "deleted. The broker of the scheduler must be paused (PauseEvalBroker).",
+        Description = "With IDs, either all evaluations are deleted or none. A filter skips those that are not safe to delete: their "
+            + "job is neither stopped nor dead, and one of their allocations runs, is unknown, or waits to be rescheduled. The broker of "
+            + "the scheduler must be paused (PauseEvalBroker).",
         Parameters =
             [ParameterDoc.Text("namespace", "The namespace for the filter. The default is default, and * stands for all namespaces.", "*")],
         Body = new BodyDoc(
@@ -46,7 +47,8 @@ internal static class EvaluationDocs
             CommonDocs.Error("Both EvalIDs and Filter are set", EvaluationErrors.TwoChoices),
             CommonDocs.Error("The broker is not paused", EvaluationErrors.BrokerRuns),
             CommonDocs.Error("The evaluation does not exist", EvaluationErrors.NotFoundOnDelete),
-            CommonDocs.Error("The evaluation has not ended", EvaluationErrors.NotOver("5456bd7a-9fc0-c0dd-6131-cbee77f57577")),
+            CommonDocs.Error(
+                "The evaluation is not safe to delete", EvaluationErrors.NotSafeToDelete("5456bd7a-9fc0-c0dd-6131-cbee77f57577")),
             .. CommonDocs.BodyErrors,
         ],
     };

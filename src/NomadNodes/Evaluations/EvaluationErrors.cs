@@ -17,7 +17,7 @@ internal static class EvaluationErrors
 
     public static readonly ApiError BrokerRuns = new(500, "eval broker is enabled; eval broker must be paused to delete evals");
 
-    public static ApiError NotOver(string id) => new(500, $"eval {id} is not safe to delete");
+    public static ApiError NotSafeToDelete(string id) => new(500, $"eval {id} is not safe to delete");
 
     public static ApiError FilterUnreadable(string text) => new(500, text);
 

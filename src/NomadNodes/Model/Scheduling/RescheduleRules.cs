@@ -23,6 +23,13 @@ internal static class RescheduleRules
         return AttemptsSince(tracker, since) < policy.Attempts;
     }
 
+    /// <summary>Gets whether an allocation has failed, and its job can still get a replacement for it.</summary>
+    internal static bool AwaitsReplacement(Allocation alloc, Job? job, Timestamp now) =>
+        job is { Stop: false }
+        && job.Status != JobStatus.Dead
+        && alloc is { ClientStatus: AllocClientStatus.Failed, IsServerTerminal: false, NextAllocation: "" }
+        && IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, now);
+
     private static int AttemptsSince(RescheduleTracker? tracker, long since)
     {
         var attempts = 0;

@@ -139,7 +139,8 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         var job = write.Jobs.Find(new JobKey(alloc.Namespace, alloc.JobID));
         return IsOlder(alloc.ModifyTime, threshold)
             && IsOver(alloc)
-            && !MayBeReplaced(alloc, job)
+            // Nomad: a failed allocation is kept until its replacement is placed or is no longer possible.
+            && !RescheduleRules.AwaitsReplacement(alloc, job, write.Now)
             && !(job is not null && IsWorkOf(job, alloc));
     }
 
@@ -148,13 +149,6 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         alloc.IsTerminal
         && alloc.ClientStatus != AllocClientStatus.Running
         && (alloc.FollowupEvalID.Length == 0 || write.Evals.Find(UuidKey.Of(alloc.FollowupEvalID)) is not { IsTerminal: false });
-
-    // Nomad: a failed allocation is kept until its replacement is placed or is no longer possible.
-    private bool MayBeReplaced(Allocation alloc, Job? job) =>
-        job is { Stop: false }
-        && job.Status != JobStatus.Dead
-        && alloc is { ClientStatus: AllocClientStatus.Failed, IsServerTerminal: false, NextAllocation: "" }
-        && RescheduleRules.IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, write.Now);
 
     // Nomad: the results of a batch job's current version are kept as long as the job is not dead, because its work would otherwise be
     // repeated.
@@ -166,6 +160,12 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     private bool IsGarbage(Job job)
     {
         if (job.Status != JobStatus.Dead || !(job.Stop || EndsByItself(job)))
+        {
+            return false;
+        }
+
+        // Nomad: a tagged version keeps its job, but not the allocations, evaluations and deployments.
+        if (JobVersions.Of(write, job).Any(version => version.VersionTag is not null))
         {
             return false;
         }
