@@ -69,11 +69,6 @@ def drain_of_down_node(change: Change) -> bool:
     return not change.has_count and any((alloc.client, alloc.marks) == ("lost", "migrate") for alloc in changed)
 
 
-def ended_batch_scaled_to_zero(change: Change) -> bool:
-    has_ended = any((alloc.desired, alloc.client) == ("run", "complete") for alloc in change.old)
-    return change.type == "batch" and change.step == ["scale", change.job, 0] and has_ended
-
-
 def sticky_node_in_another_pool(change: Change) -> bool:
     before, after = nodes_of(change.before), nodes_of(change.after)
     return "sticky" in change.traits and any(before[name].pool != after[name].pool for name in change.live & before.keys() & after.keys())
@@ -139,7 +134,6 @@ DOCUMENTED: list[Trigger] = [
     failure_without_health,
     failure_on_ineligible_node,
     drain_of_down_node,
-    ended_batch_scaled_to_zero,
     sticky_node_in_another_pool,
     update_on_overfull_node,
     exit_of_waiting_system_job,

@@ -97,20 +97,3 @@ internal sealed class PlanBuilder
         return plan.IsEmpty ? null : plan;
     }
 }
-
-/// <summary>Assigns the latest version of the job to an allocation without a restart.</summary>
-internal static class InPlaceUpdate
-{
-    internal static void Apply(EvaluationRun run, Allocation alloc, DeploymentPlan deployments)
-    {
-        var updated = alloc with { Job = run.Job, EvalID = run.Eval.ID };
-        if (run.Deployment is { } deployment && deployments.StateOf(alloc.TaskGroup) is not null && alloc.DeploymentID != deployment.ID)
-        {
-            // The deployment evaluates the health of the allocation again.
-            updated = updated with { DeploymentID = deployment.ID, DeploymentStatus = null };
-            deployments.Count(updated);
-        }
-
-        run.Plan.Update(updated, UpdateReason.InPlace);
-    }
-}

@@ -21,6 +21,22 @@ internal static class JobStop
         Stop(run, run.Allocs.Where(alloc => !groups.Contains(alloc.TaskGroup)));
     }
 
+    /// <summary>
+    /// Nomad: in a service or batch job, a group that was removed or scaled to 0 also stops its allocations that have already ended.
+    /// </summary>
+    internal static void EndedOfEmptyGroups(EvaluationRun run, Job job)
+    {
+        var stopsAtZero = job.Type != JobType.Batch || !run.Inputs.Version.Has(VersionRules.BatchScaledToZeroKeepsEndedWork);
+        foreach (var alloc in run.Allocs.Where(alloc => alloc.IsClientTerminal && !alloc.IsServerTerminal))
+        {
+            if (job.FindGroup(alloc.TaskGroup) is not { } group || (group.Count == 0 && stopsAtZero))
+            {
+                run.Stop(alloc, Descriptions.AllocNotNeeded);
+                run.ChangesOf(alloc.TaskGroup).Stop++;
+            }
+        }
+    }
+
     internal static void Stop(EvaluationRun run, IEnumerable<Allocation> allocs)
     {
         foreach (var alloc in allocs)
