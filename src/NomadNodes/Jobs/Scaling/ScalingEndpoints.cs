@@ -48,7 +48,8 @@ internal static class ScalingEndpoints
                 ? CanRead(caller.Permissions, policy.Namespace, NamespaceCapability.ListScalingPolicies)
                 : policy.Namespace == ns)
             && (job.Length == 0 || policy.JobID == job)
-            && (type.Length == 0 || policy.Type == type);
+            // Nomad: the type is a prefix, unless a job is given.
+            && (job.Length == 0 ? policy.Type.StartsWith(type, StringComparison.Ordinal) : type.Length == 0 || policy.Type == type);
     }
 
     private static async Task<Response> FindAsync(string id, ReadRequest request, ScalingReadService reads)

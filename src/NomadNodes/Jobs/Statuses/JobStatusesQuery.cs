@@ -1,4 +1,3 @@
-using System.Globalization;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -9,7 +8,7 @@ namespace NomadNodes.Jobs;
 /// <param name="Namespace">The namespace, or <c>*</c> for all namespaces.</param>
 /// <param name="Jobs">The keys of the jobs, or null for all jobs.</param>
 /// <param name="WithChildren">Whether to include the children of periodic and parameterized jobs.</param>
-/// <param name="Page">The page. Nomad: its token is the ModifyIndex of the first job.</param>
+/// <param name="Page">The page. Its token is a <see cref="JobStatusesToken"/>.</param>
 internal sealed record JobStatusesSelection(string Namespace, IReadOnlySet<JobKey>? Jobs, bool WithChildren, ListOptions Page);
 
 /// <summary>Lists the statuses of jobs. Nomad: the index is the highest one on the page, so other changes do not wake the reader.</summary>
@@ -68,7 +67,7 @@ internal sealed class JobStatusesQuery(StateStore store, JobStatusesSelection se
             pieces.Add(WireBytes.Of(status));
         }
 
-        return new ListResult(index, new ListPage(pieces, next?.ModifyIndex.ToString(CultureInfo.InvariantCulture)));
+        return new ListResult(index, new ListPage(pieces, next is null ? null : JobStatusesToken.Format(next, page.LastOrDefault())));
     }
 
     public ulong IndexOf(Outcome<ListResult> response) =>
@@ -77,12 +76,14 @@ internal sealed class JobStatusesQuery(StateStore store, JobStatusesSelection se
     private IEnumerable<Job> Ordered(Snapshot state)
     {
         var jobs = Tables.RecordsOf(state.Jobs).Where(IsWanted);
-        var token = selection.Page.NextToken;
-        // A token that is not a number is 0.
-        _ = ulong.TryParse(token, NumberStyles.None, CultureInfo.InvariantCulture, out var first);
-        return selection.Page.Reverse
-            ? jobs.Where(job => token.Length == 0 || job.ModifyIndex >= first).OrderBy(static job => job.ModifyIndex)
-            : jobs.Where(job => token.Length == 0 || job.ModifyIndex <= first).OrderByDescending(static job => job.ModifyIndex);
+        if (selection.Page.NextToken.Length > 0)
+        {
+            var token = JobStatusesToken.Parse(selection.Page.NextToken);
+            jobs = jobs.Where(job => token.Includes(job, selection.Page.Reverse));
+        }
+
+        // The sort is stable, so jobs of one index stay in the order of their keys.
+        return selection.Page.Reverse ? jobs.OrderBy(static job => job.ModifyIndex) : jobs.OrderByDescending(static job => job.ModifyIndex);
     }
 
     private bool IsWanted(Job job) =>
