@@ -34,6 +34,12 @@ internal sealed class SqliteStorage : IStateStorage
         try
         {
             Own(DirectoryLock.Take(options.Directory));
+            // SQLite would keep its log beside the target, which neither the lock nor the checks of the log cover.
+            if (new FileInfo(_file).LinkTarget is { } target)
+            {
+                throw StorageFailures.IsLink(_file, target);
+            }
+
             NewDatabase.CreateIfMissing(_file, options.Synchronous);
             var logState = WriteAheadLog.Inspect(_file);
             _watch = Own(new FileWatch(_file));

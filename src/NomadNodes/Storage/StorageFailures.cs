@@ -66,6 +66,10 @@ internal static class StorageFailures
         $"the server has changed nothing. {LogBelongsTo(file)}",
         cause);
 
+    internal static StorageException IsLink(string file, string target) => new(
+        $"The database '{file}' is a symbolic link to '{target}'. Set Data:Directory to the directory of the real file, "
+        + "or link the whole directory; nothing was changed.");
+
     internal static StorageException LogWithoutDatabase(string file) => new(
         $"The database '{file}' is missing, but its write-ahead log '{WriteAheadLog.Of(file)}' is still there. "
         + "It has the newest writes of that database, and would damage a new one. "

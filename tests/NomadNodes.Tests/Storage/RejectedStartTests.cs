@@ -70,6 +70,16 @@ public sealed class RejectedStartTests : IDisposable
             "Start the newer server that wrote it");
     }
 
+    [SystemFact(Needs.SymbolicLinks)]
+    public void LinkedDatabase_IsRejectedAsALink()
+    {
+        _directory.Store(Batch.Large(1));
+        File.Move(_directory.Database, Path.Combine(_directory.Path, "monday.db"));
+        File.CreateSymbolicLink(_directory.Database, "monday.db");
+
+        AssertRejectedUntouched("is a symbolic link to 'monday.db'", "link the whole directory");
+    }
+
     [Fact]
     public void UnknownMigration_IsRejected()
     {
