@@ -31,7 +31,8 @@ internal static class DeploymentPromotion
         };
         write.Deployments.Put(stored, write.Index);
         write.Events.Deployment(EventType.DeploymentPromotion, stored);
-        foreach (var alloc in write.AllocsOfJob(new JobKey(deployment.Namespace, deployment.JobID)))
+        // Nomad: a canary that was stopped or lost stays a canary.
+        foreach (var alloc in write.AllocsOfJob(new JobKey(deployment.Namespace, deployment.JobID)).Where(alloc => !alloc.IsServerTerminal))
         {
             if (alloc.DeploymentID == deployment.ID && alloc.DeploymentStatus is { Canary: true } status && isPromoted(alloc.TaskGroup))
             {

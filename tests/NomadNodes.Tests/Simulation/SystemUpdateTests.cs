@@ -19,6 +19,8 @@ public sealed class SystemUpdateTests
 
         Assert.Equal(1, StateOf(cluster).DesiredCanaries);
         Assert.Null((await cluster.Bench.Get<DeploymentActions>().PromoteAsync(cluster.Deployments[0].ID, groups: null)).Error);
+        var canary = Assert.Single(cluster.State.AllocsOfJob(new("default", "web")), alloc => alloc.DeploymentStatus?.Canary == true);
+        Assert.Equal(AllocClientStatus.Lost, canary.ClientStatus);
     }
 
     [Fact]
