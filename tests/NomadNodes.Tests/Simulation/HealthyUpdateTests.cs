@@ -22,7 +22,7 @@ public sealed class HealthyUpdateTests
     public async Task RandomUpdate_Succeeds()
     {
         List<string> failures = [];
-        foreach (var seed in Histories.Seeds(quick: 40, full: 100))
+        foreach (var seed in Histories.Seeds(quick: 100, full: 200))
         {
             var update = new RandomUpdate(seed);
             if (await update.PlayAsync() is { } failure)
@@ -70,7 +70,7 @@ public sealed class HealthyUpdateTests
             await RegisterAsync(cluster, revision: 0);
             await cluster.AdvanceAsync(60);
             await RegisterAsync(cluster, revision: 1);
-            for (var left = _random.Next(3, 8); left > 0; left--)
+            for (var left = _random.Next(1, 8); left > 0; left--)
             {
                 var pause = OneOf(PausesInSeconds);
                 await cluster.AdvanceAsync(pause);
@@ -78,10 +78,7 @@ public sealed class HealthyUpdateTests
                 await cluster.Bench.SettleAsync();
             }
 
-            await PauseAsync(cluster, isPaused: false);
-            await cluster.AdvanceAsync(900);
-            await PromoteAsync(cluster);
-            await cluster.AdvanceAsync(900);
+            await FinishAsync(cluster);
             return FailureOf(cluster);
         }
 
@@ -89,6 +86,22 @@ public sealed class HealthyUpdateTests
             $"{_version}, {Type}, count {_count}, {_block.ReplaceLineEndings("")}: {string.Join("; ", _steps)}";
 
         private static string Json(bool value) => value ? "true" : "false";
+
+        /// <summary>Takes only necessary steps, because each one evaluates the job, which would hide a stalled update.</summary>
+        private static async Task FinishAsync(LiveCluster cluster)
+        {
+            if (cluster.Deployments[0].Status == DeploymentStatus.Paused)
+            {
+                await PauseAsync(cluster, isPaused: false);
+            }
+
+            await cluster.AdvanceAsync(900);
+            if (DeploymentRules.AwaitsPromotion(cluster.Deployments[0].TaskGroups!["g"]))
+            {
+                await PromoteAsync(cluster);
+                await cluster.AdvanceAsync(900);
+            }
+        }
 
         private static async Task<string> PauseAsync(LiveCluster cluster, bool isPaused)
         {

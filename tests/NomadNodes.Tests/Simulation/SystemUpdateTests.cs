@@ -10,6 +10,17 @@ public sealed class SystemUpdateTests
     private const string Halves = """ "Update": {"MaxParallel": 4, "Canary": 50} """;
 
     [Fact]
+    public async Task Update_Continues_WhenTheNodeThatItIsUpdatingIsLost()
+    {
+        await using var cluster = await BeginUpdateAsync(nodes: 3, """ "Update": {"MaxParallel": 1} """, seconds: 5);
+
+        await LoseAsync(cluster, cluster.Live.Single(alloc => alloc.Job!.Version == 1));
+
+        Assert.Equal(DeploymentStatus.Successful, cluster.Deployments[0].Status);
+        Assert.Equal([1UL, 1UL], cluster.Live.Select(alloc => alloc.Job!.Version));
+    }
+
+    [Fact]
     public async Task LostCanary_LowersTheNumberOfCanaries()
     {
         await using var cluster = await BeginUpdateAsync(nodes: 3, Halves);
