@@ -63,6 +63,8 @@ internal sealed class ServerTls(SslStreamCertificateContext own, TrustAnchors? c
         if (clientAnchors is not null)
         {
             options.ClientCertificateRequired = true;
+            // A resumed session has the client's certificate without the intermediate ones, so the validation would fail.
+            options.AllowTlsResume = false;
             options.RemoteCertificateValidationCallback = (_, client, sent, _) =>
             {
                 var refusal = FindRefusal(clientAnchors, client as X509Certificate2, sent);

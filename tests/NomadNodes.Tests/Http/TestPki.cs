@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using NomadNodes.Http;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Http;
 
@@ -23,6 +24,7 @@ public sealed class TestPki : IDisposable
         Issue("impostor", null, isAuthority: true, subject: "middle");
         Issue("plain", "middle");
         Issue("server", "middle", usage: TrustAnchors.ServerUsage);
+        Issue("named", "middle", hasAddress: false);
         Issue("client", "middle", usage: TrustAnchors.ClientUsage);
         Issue("any", "middle", usage: "2.5.29.37.0");
         Issue("expired", "middle", isExpired: true);
@@ -61,10 +63,24 @@ public sealed class TestPki : IDisposable
     /// <summary>Writes a file with the key of the first certificate of a list.</summary>
     internal string KeyFile(string names) => Write(names + ".key", [_issued[names.Split(' ')[0]].Key.ExportPkcs8PrivateKeyPem()]);
 
+    /// <summary>Returns the settings of a server. With a CA file, it verifies clients.</summary>
+    internal TlsSettings Settings(string own, string? caFile = null) => new()
+    {
+        CertFile = File(own),
+        KeyFile = KeyFile(own),
+        CaFile = caFile is null ? "" : File(caFile),
+        VerifyClient = caFile is not null,
+    };
+
+    // A file is written only once, because the parallel runs of a sweep read it.
     private string Write(string name, IEnumerable<string> lines)
     {
         var path = Path.Combine(_folder, name);
-        System.IO.File.WriteAllLines(path, lines);
+        if (!System.IO.File.Exists(path))
+        {
+            System.IO.File.WriteAllLines(path, lines);
+        }
+
         return path;
     }
 
@@ -73,6 +89,7 @@ public sealed class TestPki : IDisposable
         string? issuer,
         bool isAuthority = false,
         bool isExpired = false,
+        bool hasAddress = true,
         string? usage = null,
         string? subject = null,
         ECDsa? key = null,
@@ -81,7 +98,11 @@ public sealed class TestPki : IDisposable
         key ??= ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={subject ?? name}", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
-        names.AddIpAddress(IPAddress.Loopback);
+        if (hasAddress)
+        {
+            names.AddIpAddress(IPAddress.Loopback);
+        }
+
         names.AddDnsName("server.global.nomad");
         request.CertificateExtensions.Add(names.Build());
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(isAuthority, false, 0, true));

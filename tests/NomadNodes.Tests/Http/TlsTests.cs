@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Tests.Support;
@@ -93,6 +94,12 @@ public sealed class TlsTests : IDisposable
         Assert.Equal(HttpStatusCode.TooManyRequests, (await client.GetAsync(new Uri("/v1/nodes", UriKind.Relative))).StatusCode);
     }
 
+    [Fact]
+    public Task ClientOfAnIntermediate_IsServedAtEachConnection_Tls12() => ReconnectAsync(SslProtocols.Tls12);
+
+    [SystemFact(Needs.Tls13)]
+    public Task ClientOfAnIntermediate_IsServedAtEachConnection_Tls13() => ReconnectAsync(SslProtocols.Tls13);
+
     public void Dispose() => _certificates.Dispose();
 
     private TlsSettings Tls => new() { CertFile = _certificates.LeafFile, KeyFile = _certificates.LeafKeyFile };
@@ -103,6 +110,31 @@ public sealed class TlsTests : IDisposable
         Data = new DataSettings { Directory = "" },
         Log = new LogSettings { Level = LogDetail.Off },
     });
+
+    private static async Task ReconnectAsync(SslProtocols protocol)
+    {
+        using var pki = new TestPki();
+        await using var app = await StartAsync(pki.Settings("server middle", "root"));
+        var trust = TrustAnchors.CreateOfflinePolicy();
+        trust.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        trust.CustomTrustStore.ImportFromPemFile(pki.File("root"));
+        var options = new SslClientAuthenticationOptions
+        {
+            CertificateChainPolicy = trust,
+            EnabledSslProtocols = protocol,
+            ClientCertificateContext = SslStreamCertificateContext.Create(
+                PemCertificate.Load(pki.File("client"), pki.KeyFile("client")), PemCertificate.LoadAll(pki.File("middle")), offline: true),
+        };
+        using var client = new HttpClient(new SocketsHttpHandler { SslOptions = options }) { BaseAddress = app.Address };
+        // .NET resumes a session only with a server that has a name.
+        client.DefaultRequestHeaders.Host = "server.global.nomad";
+        client.DefaultRequestHeaders.ConnectionClose = true;
+
+        for (var connections = 0; connections < 3; connections++)
+        {
+            Assert.StartsWith("[", await client.GetStringAsync("/v1/nodes"), StringComparison.Ordinal);
+        }
+    }
 
     private async Task LeaveBlockingQueryAsync(SslProtocols protocol)
     {
