@@ -1,3 +1,4 @@
+using System.Security.Authentication;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 
@@ -57,7 +58,7 @@ internal static class ExportCommand
             await errors.WriteEscapedLineAsync(seed.Summary);
             return 0;
         }
-        catch (Exception error) when (error is ExportException or IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is ExportException or AuthenticationException or IOException or UnauthorizedAccessException)
         {
             await errors.WriteEscapedLineAsync(error.Message);
             return 1;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using NomadNodes.Model;
+using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Export;
 
@@ -64,12 +64,7 @@ internal sealed class ExportCommandLine : Command
             Allocations = args.GetValue(_allocations) && !args.GetValue(_nodesOnly),
             NodesOnly = args.GetValue(_nodesOnly),
             KeepValues = args.GetValue(_keepValues),
-            CaFile = environment("NOMAD_CACERT") ?? "",
-            CaDirectory = environment("NOMAD_CAPATH") ?? "",
-            TlsServerName = environment("NOMAD_TLS_SERVER_NAME") ?? "",
-            ClientCertFile = environment("NOMAD_CLIENT_CERT") ?? "",
-            ClientKeyFile = environment("NOMAD_CLIENT_KEY") ?? "",
-            SkipVerify = GoBool.IsTrue(environment("NOMAD_SKIP_VERIFY")),
+            Tls = TlsVariables.Read(environment),
         };
     }
 

@@ -1,3 +1,5 @@
+using NomadNodes.Http;
+
 namespace NomadNodes.Cli.Export;
 
 /// <summary>The options of an export.</summary>
@@ -25,18 +27,5 @@ internal sealed record ExportOptions
 
     public bool KeepValues { get; init; }
 
-    /// <summary>Gets the path of a PEM file, or an empty string for the default of the machine.</summary>
-    public string CaFile { get; init; } = "";
-
-    /// <summary>Gets the path of a directory with trusted certificates, or an empty string.</summary>
-    public string CaDirectory { get; init; } = "";
-
-    /// <summary>Gets the name in the server's certificate, or an empty string for the host of the address.</summary>
-    public string TlsServerName { get; init; } = "";
-
-    public string ClientCertFile { get; init; } = "";
-
-    public string ClientKeyFile { get; init; } = "";
-
-    public bool SkipVerify { get; init; }
+    public TlsVariables Tls { get; init; } = new();
 }

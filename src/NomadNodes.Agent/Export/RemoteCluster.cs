@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Export;
 
@@ -26,7 +27,8 @@ internal sealed class RemoteCluster : IDisposable
     private readonly ConcurrentDictionary<Uri, Lazy<HttpClient>> _clients = new();
 
     /// <param name="time">Measures the pauses before retries.</param>
-    /// <exception cref="ExportException">A certificate or the token cannot be used.</exception>
+    /// <exception cref="ExportException">The token cannot be used.</exception>
+    /// <exception cref="System.Security.Authentication.AuthenticationException">A certificate cannot be used.</exception>
     public RemoteCluster(ExportOptions options, TimeProvider time)
     {
         if (options.Token.AsSpan().ContainsAnyExceptInRange(' ', '~'))
@@ -34,7 +36,7 @@ internal sealed class RemoteCluster : IDisposable
             throw new ExportException("--token: contains characters that an HTTP header cannot have. Use the token's SecretID.");
         }
 
-        (_options, _time, _tls) = (options, time, new ClientTls(options));
+        (_options, _time, _tls) = (options, time, new ClientTls(options.Tls));
         // Nomad: requests through a socket have this host.
         _root = options.From.Scheme == ServerHandler.UnixScheme ? new Uri("http://127.0.0.1") : options.From;
     }
@@ -226,9 +228,8 @@ internal sealed class RemoteCluster : IDisposable
     private string DescribeProxy() =>
         _options.Proxies.Find(_root) is { } proxy ? $" through the proxy {ServerHandler.WithoutCredentials(proxy)}" : "";
 
-    // A server that refuses a client's certificate may only close the connection.
     private string HintAt(Exception error) => _root.Scheme == Uri.UriSchemeHttps && error.InnerException is IOException
-        ? " If the server verifies clients, set NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY to a client certificate that it trusts."
+        ? $" {ClientTls.CertificateAdvice}"
         : "";
 }
 

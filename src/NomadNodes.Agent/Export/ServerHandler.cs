@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using NomadNodes.Http;
 
 namespace NomadNodes.Cli.Export;
 

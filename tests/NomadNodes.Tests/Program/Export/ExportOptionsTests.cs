@@ -16,6 +16,6 @@ public sealed class ExportOptionsTests
 
         var options = command.Read(command.Parse("--from https://nomad.example"), name => name == "NOMAD_SKIP_VERIFY" ? text : null);
 
-        Assert.Equal(expected, options.SkipVerify);
+        Assert.Equal(expected, options.Tls.SkipVerify);
     }
 }

@@ -149,10 +149,10 @@ public sealed class ServerHandlerTests(TestPki pki) : IClassFixture<TestPki>
 
     private HttpClient CreateClient(string server, string? proxy)
     {
-        var options = new ExportOptions { From = new Uri(server), CaFile = pki.File("middle"), TlsServerName = ServerName };
-        return new HttpClient(new ServerHandler(options.From, proxy is null ? null : new Uri(proxy), new ClientTls(options)))
+        var tls = new ClientTls(new TlsVariables { CaFile = pki.File("middle"), ServerName = ServerName });
+        return new HttpClient(new ServerHandler(new Uri(server), proxy is null ? null : new Uri(proxy), tls))
         {
-            BaseAddress = options.From,
+            BaseAddress = new Uri(server),
             DefaultRequestHeaders = { { "X-Nomad-Token", "t" } },
         };
     }

@@ -4,8 +4,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace NomadNodes.Http;
 
 /// <summary>
-/// The client certificate of <c>nomadnodes probe</c>, for a server whose own certificate is not valid for clients. It has the server's key,
-/// so the handshake proves that the client can read the server's key file.
+/// The client certificate of <c>nomadnodes probe</c> and of the fixture, because a server's own certificate may not be valid for clients.
+/// It has the server's key, so the handshake proves that the client can read the server's key file.
 /// </summary>
 internal static class ProbeCertificate
 {
