@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
@@ -36,6 +37,7 @@ internal static class EmulatorSetup
         .AddScoped<RunStory>()
         .AddScoped<CheckResponses>()
         .AddScoped<OpenRequests>()
+        .AddScoped<OpenHandshakes>()
         .AddScoped<Sleepers>()
         .AddScoped<WaitDetector>()
         .AddScoped<ClockStepper>()

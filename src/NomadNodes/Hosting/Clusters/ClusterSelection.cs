@@ -7,6 +7,9 @@ namespace NomadNodes.Hosting;
 /// <summary>Selects the cluster of a request, and makes the cluster's scope the source of the request's services.</summary>
 internal abstract class ClusterSelection
 {
+    /// <summary>Gets the cluster of the requests that name none.</summary>
+    public abstract Cluster OfPort { get; }
+
     public abstract Task InvokeAsync(HttpContext context, RequestDelegate next);
 
     protected static string? NameInHeader(HttpRequest request) =>
@@ -24,6 +27,8 @@ internal abstract class ClusterSelection
 internal sealed class SelectionByName(DefaultCluster defaultCluster, ClusterDirectory others, ServerOptions options) : ClusterSelection
 {
     private readonly ControlSettings _control = options.Settings.Control;
+
+    public override Cluster OfPort => defaultCluster.Value;
 
     public override Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
@@ -56,6 +61,8 @@ internal sealed class SelectionByName(DefaultCluster defaultCluster, ClusterDire
 /// <summary>At a cluster's separate port. The Host header is ignored, and X-Emulator-Cluster with another name is a mistake.</summary>
 internal sealed class SelectionByPort(HostedCluster cluster, string name) : ClusterSelection
 {
+    public override Cluster OfPort => cluster.Cluster;
+
     public override Task InvokeAsync(HttpContext context, RequestDelegate next) =>
         NameInHeader(context.Request) is { } other && !other.Equals(name, StringComparison.OrdinalIgnoreCase)
             ? new ControlError(ClusterErrors.OtherPort(name, other)).ExecuteAsync(context)

@@ -10,7 +10,6 @@ internal sealed class HostedCluster(Cluster cluster)
     private int _requests;
     private bool _isClosing;
 
-    /// <summary>Gets the cluster for tests.</summary>
     public Cluster Cluster => cluster;
 
     /// <summary>Gets or sets the cluster's separate port, or null if it has none.</summary>

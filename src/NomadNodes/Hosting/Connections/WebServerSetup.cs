@@ -59,7 +59,17 @@ internal static class WebServerSetup
         var listen = KestrelSetup.Configure(kestrel, SettingsCheck.ParseAddress(http.Address)!, http.Port, http.MaxBodyBytes);
         var refusals = listen.ApplicationServices.GetRequiredService<RefusalLog>();
         new BadRequestObserver(refusals).Observe(listen.ApplicationServices.GetRequiredService<DiagnosticListener>());
-        tls?.AddTo(listen, refusals);
+        if (tls is not null)
+        {
+            listen.Use(next => connection => HandshakesAt(listen).BeginAsync(connection, next));
+            tls.AddTo(listen, refusals);
+            listen.Use(next => connection =>
+            {
+                HandshakesAt(listen).End(connection);
+                return next(connection);
+            });
+        }
+
         if (http.MaxConnectionsPerClient > 0)
         {
             listen.Use(next =>
@@ -69,6 +79,9 @@ internal static class WebServerSetup
             });
         }
     }
+
+    private static OpenHandshakes HandshakesAt(ListenOptions listen) =>
+        listen.ApplicationServices.GetRequiredService<ClusterSelection>().OfPort.Get<OpenHandshakes>();
 
     /// <summary>The default lifetime would take SIGINT and SIGTERM from a test's process. The program handles them as Nomad does.</summary>
     private sealed class LifetimeWithoutSignals : IHostLifetime
