@@ -1,4 +1,5 @@
 using System.Net;
+using NomadNodes.Testing.Control;
 
 namespace NomadNodes.Testing;
 
@@ -28,8 +29,8 @@ public sealed class NomadControlException : Exception
     /// <summary>Gets the errors that the server returned. The control API can return several errors, Nomad's API returns one.</summary>
     public IReadOnlyList<string> Errors { get; }
 
-    internal static NomadControlException Unanswered(HttpMethod method, string path, Uri address, HttpRequestException cause) =>
-        new($"{method} {path} got no response from {address}: {cause.GetBaseException().Message}. Is the server running?", null, cause);
+    internal static NomadControlException Unanswered(HttpMethod method, string path, LinkTarget target, HttpRequestException cause) =>
+        new($"{method} {path} got no response from {target.Address}: {target.Explain(cause)}", null, cause);
 
     internal static NomadControlException Unreadable(HttpMethod method, string path, HttpStatusCode status, Exception cause) =>
         new($"{method} {path} returned {(int)status} with a body that cannot be read: {cause.Message}", status, cause);

@@ -1,3 +1,4 @@
+using NomadNodes.Http;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Handles;
 
@@ -134,6 +135,10 @@ public sealed class NomadServer : IAsyncDisposable
     /// Connects to a server that is already running, in a container or as a process. Disposing the returned object does not stop the
     /// server.
     /// </summary>
+    /// <remarks>
+    /// For an <c>https</c> address, these environment variables work as they do for the nomad command: NOMAD_CACERT, NOMAD_CAPATH,
+    /// NOMAD_CLIENT_CERT, NOMAD_CLIENT_KEY, NOMAD_TLS_SERVER_NAME and NOMAD_SKIP_VERIFY.
+    /// </remarks>
     /// <param name="address">The address of the server, such as <c>http://localhost:4646</c>.</param>
     /// <param name="token">The secret of a management token, if ACLs are enabled.</param>
     /// <param name="controlToken">The value of the setting <c>Control:Token</c>, if it is set.</param>
@@ -148,13 +153,16 @@ public sealed class NomadServer : IAsyncDisposable
                 nameof(address));
         }
 
-        return new NomadServer(new ServerLink(new LinkTarget(address, ControlToken: controlToken)) { Token = token });
+        var tls = address.Scheme == Uri.UriSchemeHttps
+            ? LinkTls.ForOtherServer(address, TlsVariables.Read(Environment.GetEnvironmentVariable))
+            : null;
+        return new NomadServer(new ServerLink(new LinkTarget(address, ControlToken: controlToken) { Tls = tls }) { Token = token });
     }
 
     /// <summary>
     /// Creates an HTTP client for the server. It has separate connections and sends <see cref="Token"/>. The caller must dispose it.
     /// Requests time out after 100 seconds, the default of <see cref="HttpClient"/>. Set a longer timeout for blocking queries that wait
-    /// longer.
+    /// longer. With TLS, the client connects to the server as the handles do, so it needs no further certificate.
     /// </summary>
     public HttpClient CreateClient() => CreateClient(Token);
 

@@ -41,7 +41,7 @@ public sealed class ConnectTests
     [Fact]
     public async Task ControlToken_IsSent()
     {
-        const string Token = "let me in";
+        const string Token = "let me in, señor";
         await using var started =
             await NomadServer.StartAsync(o => o.Adjust = settings => settings with { Control = new ControlSettings { Token = Token } });
         await using var without = NomadServer.Connect(started.Address);

@@ -11,23 +11,29 @@ internal static class InProcessServer
         var app = await Task.Run(
             () => ServerApp.StartAsync(new ServerAppOptions { Settings = settings, ClusterTime = options.TimeProvider, Log = options.Log }),
             CancellationToken.None);
-        var controlToken = settings.Control.Token.Length == 0 ? null : settings.Control.Token;
-        var link = new ServerLink(new LinkTarget(app.ClientAddress, ControlToken: controlToken) { IsInProcess = true })
-        {
-            Patience = options.Patience,
-            TimeProvider = options.TimeProvider,
-        };
+        ServerLink? link = null;
         try
         {
+            link = new ServerLink(TargetOf(app)) { Patience = options.Patience, TimeProvider = options.TimeProvider };
             var reseeding = new Reseeding(options.SeedDocument, settings.Acl.Enabled, options.Token);
             await reseeding.SeedAsync(link, cancellationToken);
             return new NomadServer(link, app.DisposeAsync, reseeding) { Region = options.Region };
         }
         catch
         {
-            link.Dispose();
+            link?.Dispose();
             await app.DisposeAsync();
             throw;
         }
+    }
+
+    private static LinkTarget TargetOf(ServerApp app)
+    {
+        var (address, token) = (app.ClientAddress, app.Settings.Control.Token);
+        return new LinkTarget(address, ControlToken: token.Length == 0 ? null : token)
+        {
+            IsInProcess = true,
+            Tls = address.Scheme == Uri.UriSchemeHttps ? LinkTls.ForOwnServer(address, app.Settings.Http.Tls) : null,
+        };
     }
 }

@@ -1,3 +1,7 @@
+using System.Security.Authentication;
+using System.Text;
+using NomadNodes.Http;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>A server and one of its clusters.</summary>
@@ -8,6 +12,9 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
 {
     /// <summary>Gets whether the server runs in the current process, so that every port of it can be reached.</summary>
     public bool IsInProcess { get; init; }
+
+    /// <summary>Gets what makes the connections, or null if the server has no TLS.</summary>
+    public LinkTls? Tls { get; init; }
 
     public const string TokenHeader = "X-Nomad-Token";
 
@@ -38,7 +45,17 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
     /// <summary>Creates an HTTP client with separate connections. It ignores the proxy settings of the environment.</summary>
     public HttpClient CreateClient()
     {
-        var handler = new SocketsHttpHandler { UseProxy = false, UseCookies = false };
+        var handler = new SocketsHttpHandler
+        {
+            UseProxy = false,
+            UseCookies = false,
+            RequestHeaderEncodingSelector = static (name, _) => name == ControlTokenHeader ? Encoding.UTF8 : null,
+        };
+        if (Tls is { } tls)
+        {
+            handler.ConnectCallback = (context, cancellationToken) => tls.ConnectAsync(context.DnsEndPoint, Address, cancellationToken);
+        }
+
         var client = new HttpClient(handler) { BaseAddress = Address };
         if (Cluster is not null)
         {
@@ -46,5 +63,25 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
         }
 
         return client;
+    }
+
+    /// <summary>Returns why a request got no response, and what the user can do.</summary>
+    public string Explain(HttpRequestException error)
+    {
+        if (error.InnerException is AuthenticationException handshake)
+        {
+            return handshake.Message;
+        }
+
+        var reason = error.GetBaseException().Message.TrimEnd('.');
+        var wasClosedByOtherServer = !IsInProcess && error.InnerException is IOException;
+        if (!wasClosedByOtherServer)
+        {
+            return $"{reason}. Is the server running?";
+        }
+
+        return Tls is null
+            ? $"{reason}. The server has closed the connection. If it has TLS, begin its address with https://."
+            : $"{reason}. The server has closed the connection. {ClientTls.CertificateAdvice}";
     }
 }

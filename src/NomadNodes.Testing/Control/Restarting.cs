@@ -14,6 +14,7 @@ internal static class Restarting
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(downtime, TimeSpan.Zero);
         var wanted = await link.PostAsync<Count>(Path, LinkJson.NodeOf(new { Downtime = downtime }), cancellationToken);
+        link.Target.Tls?.Forget();
         var waited = Stopwatch.StartNew();
         while (!await HasAsync(link, wanted, cancellationToken))
         {

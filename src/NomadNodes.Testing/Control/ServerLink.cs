@@ -152,7 +152,7 @@ internal sealed class ServerLink : IDisposable
         }
         catch (HttpRequestException error)
         {
-            throw NomadControlException.Unanswered(method, path, _target.Address, error);
+            throw NomadControlException.Unanswered(method, path, _target, error);
         }
         finally
         {
