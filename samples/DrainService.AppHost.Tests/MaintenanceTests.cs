@@ -1,9 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
-using NomadNodes.Testing;
 
 namespace DrainService.AppHost.Tests;
 
@@ -18,7 +16,7 @@ public sealed class MaintenanceTests
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         await app.StartAsync(timeout.Token);
         await app.ResourceNotifications.WaitForResourceHealthyAsync("drain-service", timeout.Token);
-        await using var nomad = NomadServer.Connect(app.GetEndpoint("nomad"));
+        var nomad = await builder.Resources.OfType<NomadNodesResource>().Single().GetServerAsync(timeout.Token);
         using var service = app.CreateHttpClient("drain-service");
         var node = (await nomad.Jobs.WaitForRunningAsync("web"))[0].NodeID;
         var maintenance = new Uri($"/maintenance/{node}", UriKind.Relative);

@@ -4,7 +4,8 @@ using NomadNodes.Testing;
 namespace Aspire.Hosting.ApplicationModel;
 
 /// <summary>
-/// A server that behaves like a Nomad cluster. It runs in the process of the AppHost. Its endpoint is named <c>http</c>.
+/// A server that behaves like a Nomad cluster. It runs in the process of the AppHost. Its endpoint is named <c>http</c>, also if TLS
+/// gives it the scheme <c>https</c>.
 /// </summary>
 public sealed class NomadNodesResource : Resource, IResourceWithEndpoints
 {

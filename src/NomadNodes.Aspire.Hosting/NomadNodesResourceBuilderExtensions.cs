@@ -1,5 +1,4 @@
 using Aspire.Hosting.ApplicationModel;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Testing;
 
@@ -8,8 +7,6 @@ namespace Aspire.Hosting;
 /// <summary>Adds a server that behaves like a Nomad cluster to an application.</summary>
 public static class NomadNodesResourceBuilderExtensions
 {
-    private const string RandomPorts = "DcpPublisher:RandomizePorts";
-
     /// <summary>
     /// Adds a server that behaves like a Nomad cluster and runs in the process of the AppHost. It has a health check, a link to its
     /// dashboard, and commands that reset it and advance its clock. It is not part of a deployment.
@@ -17,7 +14,8 @@ public static class NomadNodesResourceBuilderExtensions
     /// <param name="builder">The application.</param>
     /// <param name="name">The name of the resource.</param>
     /// <param name="port">
-    /// The port of the server, or null for a free port. Tests with Aspire.Hosting.Testing always use a free port.
+    /// The port of the server, or null for a free port. <c>WithEndpoint("http", …)</c> can set it, too. Tests with Aspire.Hosting.Testing
+    /// always use a free port.
     /// </param>
     /// <param name="configure">Changes the options of the server. By default, it is in memory and empty.</param>
     public static IResourceBuilder<NomadNodesResource> AddNomadNodes(
@@ -28,12 +26,6 @@ public static class NomadNodesResourceBuilderExtensions
     {
         ArgumentNullException.ThrowIfNull(builder);
         var resource = new NomadNodesResource(name) { Configure = configure };
-        if (port is { } wanted && !builder.Configuration.GetValue<bool>(RandomPorts))
-        {
-            resource.Configure += options =>
-                options.AdjustAfterwards(settings => settings with { Http = settings.Http with { Port = wanted } });
-        }
-
         // The application disposes the server after the services that use it.
         builder.Services.AddKeyedSingleton<ServerInAppHost>(name);
         var healthCheck = $"{name}_check";
@@ -41,7 +33,7 @@ public static class NomadNodesResourceBuilderExtensions
         return builder.AddResource(resource)
             .WithInitialState(
                 new CustomResourceSnapshot { ResourceType = "NomadNodes", State = KnownResourceStates.NotStarted, Properties = [] })
-            .WithHttpEndpoint(name: NomadNodesResource.EndpointName, isProxied: false)
+            .WithHttpEndpoint(port, name: NomadNodesResource.EndpointName, isProxied: false)
             .WithHealthCheck(healthCheck)
             .WithServerCommand(
                 "reset-to-seed",

@@ -1,4 +1,6 @@
 using Aspire.Hosting.ApplicationModel;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Testing;
 
@@ -7,6 +9,8 @@ namespace Aspire.Hosting;
 /// <summary>Starts the server of a resource, and tells Aspire what it does for the processes that it starts itself.</summary>
 internal sealed partial class ServerInAppHost : IAsyncDisposable
 {
+    private const string RandomPorts = "DcpPublisher:RandomizePorts";
+
     private NomadServer? _server;
 
     public async Task StartAsync(NomadNodesResource resource, InitializeResourceEvent start, CancellationToken cancellationToken)
@@ -14,6 +18,9 @@ internal sealed partial class ServerInAppHost : IAsyncDisposable
         try
         {
             await start.Eventing.PublishAsync(new BeforeResourceStartedEvent(resource, start.Services), cancellationToken);
+            var endpoint = resource.Endpoint.EndpointAnnotation;
+            var hasRandomPorts = start.Services.GetRequiredService<IConfiguration>().GetValue<bool>(RandomPorts);
+            var port = hasRandomPorts ? null : endpoint.Port ?? endpoint.TargetPort;
             _server = await NomadServer.StartAsync(
                 options =>
                 {
@@ -21,12 +28,12 @@ internal sealed partial class ServerInAppHost : IAsyncDisposable
                     options.AdjustAfterwards(settings =>
                     {
                         resource.Control = settings.Control;
-                        return settings;
+                        return settings with { Http = settings.Http with { Port = port ?? settings.Http.Port } };
                     });
                     options.Log ??= line => LogLine(start.Logger, line);
                 },
                 cancellationToken);
-            var endpoint = resource.Endpoint.EndpointAnnotation;
+            endpoint.UriScheme = _server.Address.Scheme;
             // The dashboard would show a second URL, for localhost.
             endpoint.TargetHost = _server.Address.Host;
             endpoint.AllocatedEndpoint = new AllocatedEndpoint(endpoint, _server.Address.Host, _server.Address.Port);

@@ -1,4 +1,6 @@
 using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Aspire.Hosting;
 using Aspire.Hosting.ApplicationModel;
 using Aspire.Hosting.Testing;
@@ -13,6 +15,7 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
     private const string Token = "5ec4e7a0-0000-4000-8000-000000000001";
 
     private readonly CancellationToken _patience = new CancellationTokenSource(TimeSpan.FromMinutes(2)).Token;
+    private readonly string _certificate = Path.GetTempFileName();
     private DistributedApplication _app = null!;
     private IResourceBuilder<NomadNodesResource> _nomad = null!;
     private IResourceBuilder<NomadNodesResource> _broken = null!;
@@ -33,13 +36,18 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         builder.AddNomadNodes("guarded", configure: o => o.Adjust = s => s with { Control = s.Control with { Token = "secret" } });
         builder.AddNomadNodes(
             "closed", configure: o => o.Adjust = s => s with { Control = s.Control with { Access = ControlAccess.Off } });
+        builder.AddNomadNodes("secured", configure: o => o.Adjust = s => s with { Http = s.Http with { Tls = WriteCertificate() } });
         _broken = builder.AddNomadNodes("broken").WithSeed("missing.json");
         _client = builder.AddExecutable("client", "true", ".").WithExplicitStart().WithReference(_nomad);
         _app = await builder.BuildAsync(_patience);
         await _app.StartAsync(_patience);
     }
 
-    public async Task DisposeAsync() => await _app.DisposeAsync();
+    public async Task DisposeAsync()
+    {
+        await _app.DisposeAsync();
+        File.Delete(_certificate);
+    }
 
     [Fact]
     public async Task Server_RunsInTheAppHost_WithHealthVariablesAndCommands()
@@ -89,6 +97,27 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Server_IsHealthyAtAnHttpsEndpoint_IfItHasMutualTls()
+    {
+        var healthy = await _app.ResourceNotifications.WaitForResourceHealthyAsync("secured", _patience);
+
+        Assert.Equal(Uri.UriSchemeHttps, _app.GetEndpoint("secured", "http").Scheme);
+        Assert.All(healthy.Snapshot.Urls, link => Assert.StartsWith("https://", link.Url, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Token_SurvivesAReset_ByTheServerOfTheResource()
+    {
+        var server = await _nomad.Resource.GetServerAsync(_patience);
+
+        await server.State.ResetAsync(cancellationToken: _patience);
+
+        using var service = server.CreateClient(Token);
+        using var response = await service.GetAsync("/v1/nodes", _patience);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
+
+    [Fact]
     public async Task Failure_IsShown_IfTheServerCannotStart()
     {
         await _app.ResourceNotifications.WaitForResourceAsync("broken", KnownResourceStates.FailedToStart, _patience);
@@ -97,6 +126,15 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
 
         // Relative to the folder of the AppHost.
         Assert.Contains(Path.Combine("samples", "DrainService.AppHost", "missing.json"), error.Message, StringComparison.Ordinal);
+    }
+
+    private TlsSettings WriteCertificate()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var certificate = new CertificateRequest("CN=nomad.example", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        File.WriteAllLines(_certificate, [certificate.ExportCertificatePem(), key.ExportPkcs8PrivateKeyPem()]);
+        return new TlsSettings { CertFile = _certificate, KeyFile = _certificate, CaFile = _certificate, VerifyClient = true };
     }
 
     private Task<ExecuteCommandResult> ExecuteAsync(string command) =>
