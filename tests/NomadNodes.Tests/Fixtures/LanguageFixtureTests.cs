@@ -107,6 +107,21 @@ public abstract class LanguageFixtureTests : IDisposable
         AssertFailures(output);
     }
 
+    protected async Task RunUnderExecWithAServerNameAndACaFolderAsync()
+    {
+        using var pki = new TestPki();
+        await WriteAsync("authorities/nested/ca", await File.ReadAllTextAsync(pki.File("middle")));
+        var environment = UserEnvironment.WithoutProgram();
+        environment["NOMAD_CAPATH"] = Path.Combine(Folder, "authorities");
+        environment["NOMAD_TLS_SERVER_NAME"] = "server.global.nomad";
+        string[] exec =
+            [.. _directory.Program, "exec", "--Http:Tls:CertFile", pki.File("named"), "--Http:Tls:KeyFile", pki.KeyFile("named"), "--"];
+
+        var (_, output) = await RunAsync(environment, exec);
+
+        AssertFailures(output);
+    }
+
     protected async Task RunUnderExecWithoutCertificatesAsync()
     {
         using var certificates = new TestCertificates();
