@@ -1,5 +1,5 @@
 using System.CommandLine;
-using System.Net;
+using System.Text;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
@@ -15,7 +15,7 @@ internal static class ProbeCommand
     public const string Name = "probe";
 
     private const string Usage =
-        "Usage: nomadnodes probe [URL | --Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health";
+        "Usage: nomadnodes probe [URL] [--Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health";
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
@@ -29,9 +29,9 @@ internal static class ProbeCommand
         string[] args, Func<string[], (ServerSettings, IReadOnlyList<string>)> readSettings, TextWriter output, TextWriter errors)
     {
         // The names of settings are not options of the parser, because it would split them at the colon.
-        var target = new Argument<string[]>("URL | --Key value")
+        var target = new Argument<string[]>("URL and --Key value")
         {
-            Description = "The URL to request, or the server's settings, such as --Http:Port 4700. Environment variables also apply",
+            Description = "The URL to request, and the server's settings, such as --Http:Port 4700. Environment variables also apply",
         };
         var command = new Command(Name, "Checks a server's health. The exit code is 0 for a 2xx response, and 1 otherwise.") { target };
         command.SetAction((parsed, _) =>
@@ -66,19 +66,23 @@ internal static class ProbeCommand
     /// <exception cref="SettingsException">The settings are needed and are not valid.</exception>
     private static async Task<string?> FindErrorAsync(string[] args, ServerSettings settings, IReadOnlyList<string> settingErrors)
     {
-        if (args is [var url] && IsUrl(url))
-        {
-            return await FindErrorAsync(new Uri(url), new SocketsHttpHandler(), settings.Control.Token);
-        }
-
-        if (args.Length > 0 && !args[0].StartsWith("--", StringComparison.Ordinal))
+        var urls = Array.FindAll(args, IsUrl);
+        var firstSetting = Array.Find(args, word => !IsUrl(word));
+        if (urls.Length > 1 || firstSetting?.StartsWith("--", StringComparison.Ordinal) is false)
         {
             return Usage;
         }
 
-        if (settingErrors.Count > 0)
+        // A URL alone can be that of any server, so the settings of the environment need not be valid.
+        var isUrlAlone = urls.Length == 1 && firstSetting is null;
+        if (settingErrors.Count > 0 && !isUrlAlone)
         {
             throw new SettingsException(settingErrors);
+        }
+
+        if (urls is [var url])
+        {
+            return await FindErrorAsync(ProbeTarget.Of(new Uri(url), settings.Http.Tls), settings.Control.Token);
         }
 
         if (settings.Http.Port == 0)
@@ -86,17 +90,24 @@ internal static class ProbeCommand
             return $"Http:Port is 0, so the server's port is not known. {Usage}";
         }
 
-        return await FindErrorAsync(ProbeTarget.UrlOf(settings), ProbeTarget.CreateHandler(settings.Http.Tls), settings.Control.Token);
+        return await FindErrorAsync(ProbeTarget.Of(settings), settings.Control.Token);
     }
 
     private static bool IsUrl(string text) => Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
 
-    private static async Task<string?> FindErrorAsync(Uri url, SocketsHttpHandler handler, string token)
+    private static async Task<string?> FindErrorAsync(ProbeTarget target, string token)
     {
-        // The check is for the local machine, so the proxy settings of the environment are ignored.
-        handler.UseProxy = false;
-        handler.AllowAutoRedirect = false;
-        handler.SslOptions.CertificateChainPolicy = TrustAnchors.CreateOfflinePolicy();
+        var (url, tls) = target;
+        tls.CertificateChainPolicy = TrustAnchors.CreateOfflinePolicy();
+        var handler = new SocketsHttpHandler
+        {
+            // The check is for the local machine, so the proxy settings of the environment are ignored.
+            UseProxy = false,
+            AllowAutoRedirect = false,
+            SslOptions = tls,
+            // The control token can have any character.
+            RequestHeaderEncodingSelector = static (_, _) => Encoding.UTF8,
+        };
         using var client = new HttpClient(handler) { Timeout = Timeout };
         // The request journal and fault rules of tests must ignore health checks.
         client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
@@ -117,41 +128,5 @@ internal static class ProbeCommand
         {
             return $"{Credentials.HideIn(url.ToString())} does not respond: {error.GetBaseException().Message}";
         }
-    }
-}
-
-/// <summary>Finds the server that runs with the same settings.</summary>
-internal static class ProbeTarget
-{
-    /// <summary>
-    /// Returns the health path of the control API. If the control API does not accept this machine, returns a path of Nomad's that requires
-    /// no permission.
-    /// </summary>
-    public static Uri UrlOf(ServerSettings settings)
-    {
-        var address = SettingsCheck.ParseAddress(settings.Http.Address) ?? IPAddress.Loopback;
-        address = address.Equals(IPAddress.Any) ? IPAddress.Loopback : address.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback : address;
-        var isOpen = settings.Control.Access == ControlAccess.Any
-            || (settings.Control.Access == ControlAccess.Loopback && IPAddress.IsLoopback(address));
-        return new UriBuilder(
-            settings.Http.Tls.CertFile.Length > 0 ? "https" : "http",
-            address.ToString(),
-            settings.Http.Port,
-            isOpen ? "/_emulator/health" : "/v1/status/leader").Uri;
-    }
-
-    /// <summary>
-    /// The server's certificate is for the names by which others know it, so it is not checked. Where clients must have one, the
-    /// probe uses the server's files.
-    /// </summary>
-    /// <exception cref="SettingsException">A file cannot be read or has the wrong content.</exception>
-    public static SocketsHttpHandler CreateHandler(TlsSettings tls)
-    {
-        var handler = new SocketsHttpHandler();
-#pragma warning disable CA5359 // The probe calls its own machine, by address.
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, _) => true;
-#pragma warning restore CA5359
-        handler.SslOptions.ClientCertificateContext = TlsSetup.LoadForProbeOrNull(tls);
-        return handler;
     }
 }

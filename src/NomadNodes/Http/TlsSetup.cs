@@ -44,9 +44,13 @@ internal static class TlsSetup
         return SslStreamCertificateContext.Create(client, chain, offline: true);
     }
 
+    /// <summary>Returns the server's certificate and its intermediate certificates, without the key.</summary>
+    /// <exception cref="SettingsException">The file cannot be read or has the wrong content.</exception>
+    public static X509Certificate2Collection LoadChain(TlsSettings settings) => Read("Http:Tls:CertFile", settings.CertFile, Certificates);
+
     private static (X509Certificate2 Certificate, X509Certificate2Collection Chain) LoadServer(TlsSettings settings)
     {
-        var chain = Read("Http:Tls:CertFile", settings.CertFile, Certificates);
+        var chain = LoadChain(settings);
         return (Read("Http:Tls:KeyFile", settings.KeyFile, key => PemCertificate.Load(settings.CertFile, key)), chain);
     }
 

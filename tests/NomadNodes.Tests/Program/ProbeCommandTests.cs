@@ -1,3 +1,6 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
 using NomadNodes.Cli;
 using NomadNodes.Emulator;
 using NomadNodes.Settings;
@@ -61,6 +64,88 @@ public sealed class ProbeCommandTests : IAsyncLifetime
 
         Assert.Equal((0, ""), result);
         await server.DisposeAsync();
+    }
+
+    [Theory]
+    [InlineData("URL --Control:Token t")]
+    [InlineData("--Control:Token t URL")]
+    [InlineData("--Control:Token=t URL --Http:Port 1")]
+    public async Task Url_IsRequested_AtAnyPlace(string line)
+    {
+        var url = $"{_server.Address}_emulator/missing";
+        using var errors = new StringWriter();
+        var args = line.Replace("URL", url, StringComparison.Ordinal).Split(' ');
+
+        var code = await ProbeCommand.RunAsync(args, SettingsSources.Read, TextWriter.Null, errors);
+
+        Assert.Equal(1, code);
+        Assert.StartsWith($"{url} responded with 404", errors.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task WrongSetting_IsReported_UnlessTheUrlStandsAlone()
+    {
+        var url = $"{_server.Address}v1/nodes";
+        static (ServerSettings, IReadOnlyList<string>) Read(string[] _) => (new ServerSettings(), ["A setting is wrong."]);
+
+        Assert.Equal(0, await ProbeCommand.RunAsync([url], Read, TextWriter.Null, TextWriter.Null));
+        Assert.Equal(1, await ProbeCommand.RunAsync([url, "--Nope", "1"], Read, TextWriter.Null, TextWriter.Null));
+    }
+
+    [Fact]
+    public async Task Url_OfLoopback_GetsTheTlsSettings()
+    {
+        using var pki = new TestPki();
+        var http = new HttpSettings { Port = 0, Tls = pki.Settings("server", "middle") };
+        await using var server = await TestServer.StartAsync(settings => settings with { Http = http });
+
+        var (code, errors) = await RunAsync(new ServerSettings { Http = http }, $"https://localhost:{server.Port}/_emulator/health");
+
+        Assert.True(code == 0, errors);
+    }
+
+    [Fact]
+    public void Url_WithTheNameOfThisMachine_NeedsTheCertificateOfTheSettings()
+    {
+        using var pki = new TestPki();
+        using var own = X509CertificateLoader.LoadCertificateFromFile(pki.File("server"));
+        using var other = X509CertificateLoader.LoadCertificateFromFile(pki.File("plain"));
+
+        var tls = ProbeTarget.Of(new Uri("https://nomad.localhost:4646"), pki.Settings("server", "middle")).Tls;
+
+        Assert.NotNull(tls.ClientCertificateContext);
+        Assert.NotNull(tls.RemoteCertificateValidationCallback);
+        Assert.True(tls.RemoteCertificateValidationCallback(this, own, null, SslPolicyErrors.RemoteCertificateChainErrors));
+        Assert.Throws<AuthenticationException>(() =>
+            tls.RemoteCertificateValidationCallback(this, other, null, SslPolicyErrors.RemoteCertificateChainErrors));
+    }
+
+    [Theory]
+    [InlineData("https://nomad.example:4646")]
+    [InlineData("https://192.0.2.77:4646")]
+    public void Url_OfAnotherHost_GetsTheUsualVerification_AndNoCertificate(string url)
+    {
+        using var pki = new TestPki();
+
+        var tls = ProbeTarget.Of(new Uri(url), pki.Settings("server", "middle")).Tls;
+
+        Assert.Null(tls.RemoteCertificateValidationCallback);
+        Assert.Null(tls.ClientCertificateContext);
+    }
+
+    [Fact]
+    public void ServerOnAllIPv6Addresses_IsCalledByIPv4() =>
+        Assert.Equal("127.0.0.1", ProbeTarget.Of(new ServerSettings { Http = new HttpSettings { Address = "::" } }).Url.Host);
+
+    [Fact]
+    public async Task Token_CanHaveAnyCharacter()
+    {
+        const string Token = "schlüssel-€";
+        await using var server = await TestServer.StartAsync(settings => settings with { Control = new ControlSettings { Token = Token } });
+
+        var (code, errors) = await ProbeAsync(Token, $"{server.Address}_emulator/health");
+
+        Assert.True(code == 0, errors);
     }
 
     [Fact]
@@ -170,13 +255,14 @@ public sealed class ProbeCommandTests : IAsyncLifetime
     [InlineData("127.0.0.1:4646")]
     [InlineData("file:///etc/passwd")]
     [InlineData("http://127.0.0.1:4646/", "more")]
+    [InlineData("http://127.0.0.1:4646/", "--Http:Port", "1", "http://127.0.0.1:4647/")]
     public async Task Probe_SaysHowItIsUsed(params string[] args)
     {
         var (code, errors) = await ProbeAsync(null, args);
 
         Assert.Equal(1, code);
         Assert.Equal(
-            "Usage: nomadnodes probe [URL | --Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health",
+            "Usage: nomadnodes probe [URL] [--Key value...], as in nomadnodes probe http://127.0.0.1:4646/_emulator/health",
             errors);
     }
 

@@ -36,7 +36,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
     [InlineData("middle", "other-probe", false)]
     public async Task Server_AcceptsAClientCertificate_ThatLeadsToItsCaFile(string caFile, string client, bool isAccepted)
     {
-        await using var server = await StartAsync(Tls("server", caFile));
+        await using var server = await StartAsync(pki.Settings("server", caFile));
 
         var (code, errors) = await ExportAsync(server, new()
         {
@@ -61,7 +61,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
     [InlineData("middle", "server", "client.global.nomad", "Set NOMAD_TLS_SERVER_NAME")]
     public async Task Export_AcceptsAServerCertificate_ThatLeadsToItsCaFile(string caFile, string own, string name, string message)
     {
-        await using var server = await StartAsync(Tls(own));
+        await using var server = await StartAsync(pki.Settings(own));
 
         var (_, errors) = await ExportAsync(server, new() { ["NOMAD_CACERT"] = pki.File(caFile), ["NOMAD_TLS_SERVER_NAME"] = name });
 
@@ -71,7 +71,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
     [Fact]
     public async Task ClientCertificate_NeedsItsKey()
     {
-        await using var server = await StartAsync(Tls("server"));
+        await using var server = await StartAsync(pki.Settings("server"));
 
         var (_, errors) = await ExportAsync(server, new() { ["NOMAD_CLIENT_CERT"] = pki.File("client") });
 
@@ -81,7 +81,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
     [Fact]
     public async Task Server_DoesNotStart_WithACertificateForClients()
     {
-        var error = await Assert.ThrowsAsync<SettingsException>(() => StartAsync(Tls("client")));
+        var error = await Assert.ThrowsAsync<SettingsException>(() => StartAsync(pki.Settings("client")));
 
         Assert.Contains("is not for servers", Assert.Single(error.Faults), StringComparison.Ordinal);
     }
@@ -93,7 +93,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
     [InlineData("plain", "sibling")]
     public async Task Probe_IsAccepted_WithEveryServerCertificate(string own, string caFile)
     {
-        var tls = Tls(own, caFile);
+        var tls = pki.Settings(own, caFile);
         await using var server = await StartAsync(tls);
         var settings = new ServerSettings { Http = new HttpSettings { Port = server.Port, Tls = tls } };
         using var errors = new StringWriter();
@@ -109,7 +109,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
         using var issuer = new TcpListener(IPAddress.Loopback, 0);
         issuer.Start();
         pki.IssueWithUrl("with-url", new Uri($"http://{issuer.LocalEndpoint}/ca"));
-        var tls = Tls("with-url", "unsent");
+        var tls = pki.Settings("with-url", "unsent");
 
         await using var server = await StartAsync(tls);
         Assert.False(issuer.Pending(), "The start has requested the URL.");
@@ -125,7 +125,7 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
 
         var settings = new ServerSettings { Http = new HttpSettings { Port = server.Port, Tls = tls } };
         Assert.Equal(0, await ProbeCommand.RunAsync([], _ => (settings, []), TextWriter.Null, TextWriter.Null));
-        Assert.Equal(1, await ProbeCommand.RunAsync([server.Address.ToString()], _ => (settings, []), TextWriter.Null, TextWriter.Null));
+        Assert.Equal(0, await ProbeCommand.RunAsync([$"{server.Address}v1/nodes"], _ => (settings, []), TextWriter.Null, TextWriter.Null));
         Assert.False(issuer.Pending(), "The probe has requested the URL.");
     }
 
@@ -143,12 +143,4 @@ public sealed class ExportTlsTests(TestPki pki) : IClassFixture<TestPki>
             errors);
         return (code, errors.ToString());
     }
-
-    private TlsSettings Tls(string own, string? caFile = null) => new()
-    {
-        CertFile = pki.File(own),
-        KeyFile = pki.KeyFile(own),
-        CaFile = caFile is null ? "" : pki.File(caFile),
-        VerifyClient = caFile is not null,
-    };
 }
