@@ -32,11 +32,11 @@ internal static class AgentFlags
     [
         Config, Meta, ReadyFile.Flag,
         "acl-replication-token", "alloc-dir", "alloc-mounts-dir", "authoritative-region",
-        "common-plugin-dir", "consul-address", "consul-auth", "consul-ca-file",
+        "client-intro-token", "common-plugin-dir", "consul-address", "consul-auth", "consul-ca-file",
         "consul-cert-file", "consul-client-http-check-name", "consul-client-service-name", "consul-key-file", "consul-namespace",
         "consul-server-http-check-name", "consul-server-rpc-check-name",
         "consul-server-serf-check-name", "consul-server-service-name", "consul-token",
-        "encrypt", "host-volume-plugin-dir", "host-volumes-dir", "join", "log-file",
+        "encrypt", "eventlog-level", "host-volume-plugin-dir", "host-volumes-dir", "join", "log-file",
         "network-interface", "plugin-dir", "preferred-address-family",
         "redundancy-zone", "retry-interval", "retry-join", "server-join-retry-interval",
         "servers", "state-dir", "upgrade-version", "vault-address", "vault-ca-file",
@@ -45,13 +45,17 @@ internal static class AgentFlags
     ];
 
     private static readonly string[] OtherNumbers =
-        ["cpu-total-compute", "gc-max-allocs", "memory-total-mb", "network-speed", "raft-protocol", "retry-max"];
+    [
+        "consul-client-failures-before-critical", "consul-client-failures-before-warning",
+        "consul-server-failures-before-critical", "consul-server-failures-before-warning",
+        "cpu-total-compute", "gc-max-allocs", "memory-total-mb", "network-speed", "raft-protocol", "retry-max",
+    ];
 
     private static readonly string[] OtherSwitches =
     [
         Dev, "dev-connect", "dev-consul", "dev-vault",
         "consul-auto-advertise", "consul-checks-use-advertise", "consul-client-auto-join",
-        "consul-server-auto-join", "consul-ssl", "consul-verify-ssl",
+        "consul-server-auto-join", "consul-ssl", "consul-verify-ssl", "eventlog",
         "log-include-location", "rejoin", "vault-allow-unauthenticated", "vault-enabled", "vault-tls-skip-verify",
     ];
 

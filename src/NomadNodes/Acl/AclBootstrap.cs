@@ -55,8 +55,10 @@ internal sealed class AclBootstrap(StateStore store, Func<Guid> newId, ServerSet
 
     private async Task<ulong?> ReadResetIndexAsync()
     {
-        var file = Path.Combine(settings.Data.Directory, ResetFile);
-        if (settings.Data.Directory.Length == 0 || !File.Exists(file))
+        var directory = settings.Data.Directory;
+        // Nomad: the file is in the folder "server".
+        string[] places = [Path.Combine(directory, "server", ResetFile), Path.Combine(directory, ResetFile)];
+        if (directory.Length == 0 || Array.Find(places, File.Exists) is not { } file)
         {
             return null;
         }

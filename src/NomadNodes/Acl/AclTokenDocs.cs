@@ -20,7 +20,7 @@ internal static class AclTokenDocs
         AcceptsAnyRegion = true,
         AcceptsAnyToken = true,
         Description = "The request does not require a token. It succeeds once, unless the file acl-bootstrap-reset in the data directory "
-            + "contains the index of the latest bootstrap.",
+            + "or its folder `server` contains the index of the latest bootstrap.",
         Body = new BodyDoc(
             "The secret of the token. Without a body, the secret is generated.",
             new Example("""{"BootstrapSecret": "2b778dd9-f5f1-6f29-b4b4-9a5fa948757a"}""", typeof(ACLBootstrapRequest)),

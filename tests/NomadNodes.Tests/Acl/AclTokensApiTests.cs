@@ -177,14 +177,16 @@ public sealed class AclTokensApiTests : IAsyncLifetime
     [InlineData("8", 200, null)]
     [InlineData(" 8\n", 200, null)]
     [InlineData("eight", 400, "ACL bootstrap already done (reset index: 8)")]
-    public async Task Bootstrap_IsPossibleOnceMore_IfTheResetFileSaysSo(string? content, int status, string? text)
+    [InlineData("8\n", 200, null, "server")]
+    public async Task Bootstrap_IsPossibleOnceMore_IfTheResetFileSaysSo(string? content, int status, string? text, string folder = "")
     {
         using var directory = new StorageDirectory();
         var server = new AclServer(settings => settings with { Data = new DataSettings { Directory = directory.Path } });
         await server.InitializeAsync();
         if (content is not null)
         {
-            await File.WriteAllTextAsync(Path.Combine(directory.Path, "acl-bootstrap-reset"), content);
+            var place = Directory.CreateDirectory(Path.Combine(directory.Path, folder));
+            await File.WriteAllTextAsync(Path.Combine(place.FullName, "acl-bootstrap-reset"), content);
         }
 
         var response = await server.SendAsync("PUT", "/v1/acl/bootstrap");

@@ -34,6 +34,9 @@ public sealed class AgentCommandLineTests
         "name",
         "z")]
     [InlineData("-consul-auto-advertise=false -node z", "name", "z")]
+    [InlineData("-eventlog -eventlog-level WARN -client-intro-token abc -node z", "name", "z")]
+    [InlineData("-consul-client-failures-before-critical 3 -consul-client-failures-before-warning 1 -node z", "name", "z")]
+    [InlineData("-consul-server-failures-before-critical 3 -consul-server-failures-before-warning 1 -node z", "name", "z")]
     public void Flag_SaysWhatAConfigurationWould(string line, string path, string? value)
     {
         var parsed = Parse(line);
@@ -59,6 +62,9 @@ public sealed class AgentCommandLineTests
     [InlineData("-config", "flag needs an argument: -config")]
     [InlineData("-dev=maybe", "invalid boolean value \"maybe\" for -dev: parse error")]
     [InlineData("-bootstrap-expect one", "invalid value \"one\" for flag -bootstrap-expect: parse error")]
+    [InlineData(
+        "-consul-server-failures-before-warning x",
+        "invalid value \"x\" for flag -consul-server-failures-before-warning: parse error")]
     [InlineData("---dev", "bad flag syntax: ---dev")]
     [InlineData("-=1", "bad flag syntax: -=1")]
     [InlineData("-meta rack", "invalid value \"rack\" for flag -meta: it is not key=value")]
