@@ -15,9 +15,24 @@ withPage("a rehearsal shows the server's verdict, and all losses first", async (
   await click(page.getByRole("dialog"), "Rehearse");
 
   const report = page.getByRole("dialog", { name: "Rehearsal" });
-  assert.equal(await report.locator("b.failed").innerText(), "10 of 10 runs lost work.");
+  assert.match(await report.locator("b.failed").innerText(), /^10 of 10 runs lost work\. Only system jobs .*'Leave system jobs running'/);
   assert.equal(await report.locator("tr.failed").getByText("1 lost: the drain stops this system job").count(), 41);
   await report.getByText("1 more group").waitFor();
+});
+
+withPage("a rehearsal marks the work that it has not judged", async (page, server) => {
+  const { NodeID, NodeName } = await runWeb(server);
+  const Volumes = { data: { Type: "host", Source: "pg", PerAlloc: true } };
+  const Job = { ID: "db", TaskGroups: [{ ...group, Count: 1, Volumes }] };
+  await server.send("PUT", "/_emulator/allocations", [{ NodeID, Job, ClientStatus: "running" }]);
+
+  await page.getByRole("button", { name: "Rehearse drain…" }).first().click();
+  await page.getByRole("dialog").locator("[name=Filter]").fill(`Name == "${NodeName}"`);
+  await click(page.getByRole("dialog"), "Rehearse");
+
+  const report = page.getByRole("dialog", { name: "Rehearsal" });
+  assert.match(await report.locator("b.failed").innerText(), /had work that was not judged/);
+  assert.match(await report.locator("tr.failed").innerText(), /not judged: the copy cannot model the per_alloc volume pg/);
 });
 
 for (const IgnoreSystemJobs of [true, false]) {

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
 using NomadNodes.Emulator;
+using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
@@ -9,7 +10,7 @@ using NomadNodes.Simulation;
 namespace NomadNodes.Cli.Rehearse;
 
 /// <summary><c>nomadnodes rehearse --seed FILE --drain FILTER</c>: shows what a drain in a saved cluster would do to its jobs.</summary>
-internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
+internal sealed class RehearseCommand(TextWriter output, TextWriter errors, TextWriter? terminal)
 {
     public const string Name = "rehearse";
 
@@ -17,7 +18,8 @@ internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
 
     private const string About = """
         Shows how draining nodes would affect the jobs of a saved cluster.
-        The exit code is 0 for a pass, 2 if work is lost or a drain does not finish, and 1 if an error prevents the report.
+        The exit code is 0 for a pass, 2 if work is lost or not judged or a drain does not finish,
+        and 1 if an error prevents the report.
         """;
 
     private readonly Option<string> _seed =
@@ -29,7 +31,8 @@ internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
     private readonly Option<string> _deadline =
         CommandLine.Text("--deadline", "DURATION", "The deadline of each drain, or 0s for none (default: 1h)");
 
-    private readonly Option<bool> _ignoreSystem = CommandLine.Switch("--ignore-system", "Leave system jobs running on the drained nodes");
+    private readonly Option<bool> _ignoreSystem =
+        CommandLine.Switch(SeedRehearsal.IgnoreSystemOption, "Leave system jobs running on the drained nodes");
 
     private readonly Option<string> _runs = CommandLine.Text(
         "--runs",
@@ -47,13 +50,14 @@ internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
 
     private readonly Option<bool> _json = CommandLine.Switch("--json", "Print the full report as JSON");
 
-    public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error);
+    public static Task<int> RunAsync(string[] args) => RunAsync(args, Console.Out, Console.Error, ProgressLine.Terminal);
 
     /// <param name="args">The arguments after the name of the command.</param>
     /// <param name="output">Receives the report.</param>
     /// <param name="errors">Receives the error if there is no report.</param>
-    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors) =>
-        CommandLine.RunAsync(new RehearseCommand(output, errors).Create(), args, output, errors);
+    /// <param name="terminal">Receives the progress, unless it is null.</param>
+    public static Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors, TextWriter? terminal = null) =>
+        CommandLine.RunAsync(new RehearseCommand(output, errors, terminal).Create(), args, output, errors);
 
     private Command Create()
     {
@@ -83,14 +87,22 @@ internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
             return await FailAsync(invalid);
         }
 
-        await using var server = await LoadAsync(parsed.GetRequiredValue(_seed), parsed.GetValue(_version));
-        if (!(await server.Cluster.SeedRehearsal.RunAsync(request, batchDuration, cancellation)).Succeeded(out var report, out var error))
+        if (!(await PlayAsync(parsed, request, batchDuration, cancellation)).Succeeded(out var report, out var error))
         {
             return await FailAsync([error.Text]);
         }
 
         await output.WriteLineAsync(parsed.GetValue(_json) ? JsonSerializer.Serialize(report, ControlJson.Options) : Describe(report));
         return report.Passed ? 0 : NotPassed;
+    }
+
+    private async Task<Outcome<RehearsalReport>> PlayAsync(
+        ParseResult parsed, RehearseRequest request, TimeSpan? batchDuration, CancellationToken cancellation)
+    {
+        using var progress = new ProgressLine(terminal, TimeProvider.System);
+        progress.Report("Loading the seed");
+        await using var server = await LoadAsync(parsed.GetRequiredValue(_seed), parsed.GetValue(_version));
+        return await server.Cluster.SeedRehearsal.RunAsync(request, batchDuration, progress, cancellation);
     }
 
     private RehearseRequest ReadRequest(ParseResult parsed, List<string> invalid)
@@ -166,12 +178,16 @@ internal sealed class RehearseCommand(TextWriter output, TextWriter errors)
         string[] lines =
         [
             $"{CountText.Of(report.Nodes, "node")} drained in {report.Duration}{(report.Finished ? "" : " (not finished)")}",
-            .. JobTable.Format(report.Jobs),
+            .. JobTable.Format(report.Jobs.Select(WithOpenTimeBelow)),
+            report.Jobs.Count == 0 ? "No allocations run on the selected nodes." : "",
             .. report.Drains.Select(drain =>
                 PrintableText.Escape($"The drain of {drain.Name} waits for {string.Join("; ", drain.WaitsFor)}.")),
-            report.Note,
-            report.Verdict,
+            PrintableText.Escape(report.Note),
+            PrintableText.Escape(report.Verdict),
         ];
         return string.Join(Environment.NewLine, lines.Where(line => line.Length > 0));
     }
+
+    // A run ends as soon as nothing can change, so the measured time of a group that stays down can be a moment.
+    private static RehearsalJob WithOpenTimeBelow(RehearsalJob job) => job.After < job.Before ? job with { TimeBelow = "to the end" } : job;
 }

@@ -118,6 +118,26 @@ public sealed class RehearseCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task StoppedSystemJob_HasNoClosedTime_AndTheVerdictNamesTheOption()
+    {
+        var (code, output) = await RehearseAsync(new RehearsalSeed("a").Job("logs", "a", type: "system").Json, "--runs", "1");
+
+        Assert.Equal(2, code);
+        Assert.Matches("logs +g +1 +0 +0 +to the end +1 lost", output);
+        Assert.Contains("Only system jobs of the selected nodes were lost. To leave them running, use --ignore-system.", output);
+    }
+
+    [Fact]
+    public async Task EmptyTable_IsExplained()
+    {
+        var (code, output) = await RehearseAsync(new RehearsalSeed("a").Job("big\\u001b", "", 2000, count: 1).Json, "--runs", "1");
+
+        Assert.Equal(0, code);
+        Assert.Contains("No allocations run on the selected nodes.", output);
+        Assert.Contains(@"already waiting before the drain: big\u001b.", output);
+    }
+
+    [Fact]
     public async Task SameSeed_GivesTheSameReport()
     {
         var seed = RehearsalSeed.DecidedByChance.Job("unplaced", "", memory: 10, count: 7).Json;

@@ -13,12 +13,15 @@ internal sealed class AwaitedReschedules(Snapshot start)
         .Where(alloc => JobWaits.FailureOf(start, new JobKey(alloc.Namespace, alloc.JobID), alloc.TaskGroup) is null)
         .ToLookup(GroupKey.Of);
 
+    public IEnumerable<GroupKey> Groups => _failed.Select(group => group.Key);
+
+    public bool Contains(GroupKey group) => _failed.Contains(group);
+
     /// <param name="end">The latest end of the rehearsal.</param>
     public bool AreOver(Snapshot state, DateTimeOffset end) => _failed.SelectMany(group => group).All(alloc =>
         FollowUpOf(alloc, state) is not { Status: EvalStatus.Pending } eval || eval.DelayedUntil?.ToDateTimeOffset() > end);
 
-    public IEnumerable<GroupKey> GroupsWithoutPlace(Snapshot state) =>
-        _failed.Select(group => group.Key).Where(group => CountWithoutPlace(state, group) > 0);
+    public IEnumerable<GroupKey> GroupsWithoutPlace(Snapshot state) => Groups.Where(group => CountWithoutPlace(state, group) > 0);
 
     public int CountWithoutPlace(Snapshot state, GroupKey group) => _failed[group].Count(alloc =>
         IsUnreplaced(state.Allocs.Find(UuidKey.Of(alloc.ID))?.Record)

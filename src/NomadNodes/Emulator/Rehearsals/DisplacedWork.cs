@@ -8,6 +8,7 @@ internal sealed class DisplacedWork
 {
     private readonly HashSet<string> _drainingNodes;
     private readonly HashSet<GroupKey> _selectedGroups;
+    private readonly UnmodelledVolumes _volumes;
 
     /// <param name="start">The state before the drains of the selected nodes begin.</param>
     public DisplacedWork(Snapshot start, IEnumerable<Node> selected)
@@ -18,6 +19,7 @@ internal sealed class DisplacedWork
         _drainingNodes =
             [.. SelectedNodes, .. Tables.RecordsOf(start.Nodes).Where(node => node.DrainStrategy is not null).Select(node => node.ID)];
         _selectedGroups = [.. Tables.RecordsOf(start.Allocs).Where(alloc => IsOnSelectedNode(alloc) && IsOpen(alloc)).Select(GroupKey.Of)];
+        _volumes = new UnmodelledVolumes(Tables.RecordsOf(start.Nodes).SelectMany(node => UnmodelledVolumes.DynamicOf(node.HostVolumes)));
     }
 
     public Snapshot Start { get; }
@@ -39,7 +41,14 @@ internal sealed class DisplacedWork
         && (Start.Allocs.Find(UuidKey.Of(alloc.ID))?.Record is not { } atStart || IsOpen(atStart));
 
     public HashSet<GroupKey> GroupsIn(Snapshot state) =>
-        [.. Tables.RecordsOf(state.Allocs).Where(Contains).Select(GroupKey.Of), .. Reschedules.GroupsWithoutPlace(state)];
+    [
+        .. Tables.RecordsOf(state.Allocs).Where(Contains).Select(GroupKey.Of),
+        .. Reschedules.GroupsWithoutPlace(state),
+        .. Reschedules.Groups.Where(group => UnmodelledVolumesOf(group).Count > 0),
+    ];
+
+    public IReadOnlyList<string> UnmodelledVolumesOf(GroupKey key) =>
+        _volumes.Among(Start.Jobs.Find(new JobKey(key.Namespace, key.JobID))?.Record.FindGroup(key.TaskGroup)?.Volumes?.Values ?? []);
 
     /// <summary>Gets whether the drains of the selected nodes have ended, and what they moved runs again or has no place.</summary>
     /// <param name="end">The latest end of the rehearsal.</param>

@@ -37,11 +37,32 @@ internal sealed class GroupVerdict
             return row with { Reason = "the job is stopped, or lacks this group" };
         }
 
+        var key = new GroupKey(_job.Namespace, _job.ID, _group);
+        var needsNode = _displaced.Exists(MustMove) || _work.Reschedules.Contains(key);
+        if (needsNode && _work.UnmodelledVolumesOf(key) is { Count: > 0 } volumes)
+        {
+            return LeaveUnjudged(row, volumes);
+        }
+
         var judged = job.Type == JobType.Service ? JudgeService(row, group, mostServing) : JudgeEachAllocation(row);
-        var unplaced = _work.Reschedules.CountWithoutPlace(_end, new GroupKey(_job.Namespace, _job.ID, _group));
+        var unplaced = _work.Reschedules.CountWithoutPlace(_end, key);
         return unplaced > judged.Lost
             ? judged with { Lost = unplaced, Reason = $"{unplaced} lost: failed work cannot be rescheduled; {WhyNotReplaced()}" }
             : judged;
+    }
+
+    /// <summary>Whether the copy has found a node says nothing about the original. An eviction is a loss in both.</summary>
+    private RehearsalJob LeaveUnjudged(RehearsalJob row, IReadOnlyList<string> volumes)
+    {
+        var reason = $"not judged: the copy cannot model {string.Join(" and ", volumes)}";
+        var evicted = _displaced.FindAll(DisplacedWork.IsEvicted);
+        if (evicted.Count == 0)
+        {
+            return row with { IsUnjudged = true, Reason = reason };
+        }
+
+        var withLoss = WithLoss(row, evicted.Count, evicted, needsPlace: false);
+        return withLoss with { IsUnjudged = true, Reason = $"{withLoss.Reason}; the rest is {reason}" };
     }
 
     /// <summary>The allocations of a service are interchangeable, so their number decides.</summary>
@@ -77,7 +98,7 @@ internal sealed class GroupVerdict
         var lost = ended.FindAll(Counts);
         if (lost.Count > 0)
         {
-            return WithLoss(row, lost.Count, lost, lost.Exists(NeedsPlace));
+            return WithLoss(row, lost.Count, lost, lost.Exists(NeedsPlace)) with { IsStoppedSystemJob = lost.TrueForAll(CouldBeIgnored) };
         }
 
         var remark = ended.Count > 0 ? $"an earlier drain stops {ended.Count}"
@@ -132,6 +153,19 @@ internal sealed class GroupVerdict
     private bool IsInterrupted(Allocation alloc) => alloc.ClientStatus == AllocClientStatus.Failed && !IsToldToLeave(alloc)
         ? _failure is not null
         : alloc.IsServerTerminal || IsLeftBehind(alloc);
+
+    /// <summary>Gets whether a drain has asked for a replacement that the allocation did not have at the start.</summary>
+    private bool MustMove(Allocation alloc) =>
+        IsInterrupted(alloc)
+        && !IsEndedByDrain(alloc)
+        && !DisplacedWork.IsEvicted(alloc)
+        && string.IsNullOrEmpty(AtStart(alloc)?.NextAllocation);
+
+    /// <summary>Gets whether an allocation has stopped only because a selected drain did not ignore system jobs.</summary>
+    private bool CouldBeIgnored(Allocation alloc) =>
+        Job?.Type == JobType.System && _work.IsOnSelectedNode(alloc) && alloc.IsMigrating && AtStart(alloc)?.IsMigrating != true;
+
+    private Allocation? AtStart(Allocation alloc) => _work.Start.Allocs.Find(UuidKey.Of(alloc.ID))?.Record;
 
     private static bool IsToldToLeave(Allocation alloc) => alloc.IsMigrating || DisplacedWork.IsEvicted(alloc);
 

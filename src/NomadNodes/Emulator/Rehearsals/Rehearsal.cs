@@ -10,6 +10,9 @@ namespace NomadNodes.Emulator;
 internal sealed class Rehearsal(
     StateStore store, StateReplacer replacer, StepGate gate, NodeWriteService writes, ClockDriver driver, RunHistory history)
 {
+    // Longer than the drainer collects moves, so that the work of two nodes does not move in one write, not even at their deadlines.
+    private static readonly TimeSpan BetweenDrains = MoveBatch.Window + TimeSpan.FromMilliseconds(100);
+
     private readonly Dictionary<GroupKey, int> _running = [];
     private readonly Dictionary<GroupKey, int> _mostServing = [];
     private readonly List<RehearsalStep> _timeline = [];
@@ -18,25 +21,51 @@ internal sealed class Rehearsal(
     private TimeSpan Elapsed => driver.Clock.GetUtcNow() - _start;
 
     /// <param name="saved">The state to begin with.</param>
-    /// <param name="nodes">The nodes to drain.</param>
+    /// <param name="order">The nodes to drain.</param>
     /// <param name="drain">The drain to start on each node.</param>
-    /// <param name="longest">The time on the cluster's clock after which the rehearsal ends, whether or not the drains have.</param>
+    /// <param name="longest">The time from the start of the last drain until the rehearsal ends, whether or not the drains have.</param>
     /// <param name="cancellation">Ends the rehearsal early.</param>
     public async Task<RehearsalReport> RunAsync(
-        NamedSnapshot saved, IReadOnlyList<Node> nodes, DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
+        NamedSnapshot saved, DrainOrder order, DrainSpec drain, TimeSpan longest, CancellationToken cancellation)
     {
         var mode = saved.Parts.Find<ClusterMode>()! with { Simulation = SimulationMode.Auto, Acl = false, UseJobTimes = true };
         await replacer.RestoreAsync(saved with { Parts = saved.Parts.With(mode) });
         await driver.AdvanceAsync(TimeSpan.Zero, cancellation);
-        var work = new DisplacedWork(store.Current, nodes);
+        var work = new DisplacedWork(store.Current, order.Nodes);
         history.TakeBaseline(Observe);
-        await StartDrainsAsync(nodes, drain, cancellation);
+        if (order.IsTogether)
+        {
+            await StartDrainsAsync(order.Nodes, drain, cancellation);
+        }
+        else
+        {
+            await StartDrainsInTurnAsync(order.Nodes, drain, cancellation);
+        }
 
-        var end = _start + longest;
+        var end = driver.Clock.GetUtcNow() + longest;
         await AdvanceUntilAsync(state => work.AreSelectedDrainsOver(state, end), end, cancellation);
         var duration = Elapsed;
         await AdvanceUntilAsync(state => work.AreAllDrainsOver(state, end), end, cancellation);
         return Report(work, duration);
+    }
+
+    private async Task StartDrainsInTurnAsync(IReadOnlyList<Node> nodes, DrainSpec drain, CancellationToken cancellation)
+    {
+        // Otherwise, work would move to a node whose drain is yet to come.
+        using (await gate.EnterAsync(cancellation))
+        {
+            foreach (var node in nodes)
+            {
+                await writes.SetEligibilityAsync(node.ID, NodeEligibility.Ineligible);
+            }
+        }
+
+        await StartDrainsAsync([nodes[0]], drain, cancellation);
+        foreach (var node in nodes.Skip(1))
+        {
+            await driver.AdvanceAsync(BetweenDrains, cancellation);
+            await StartDrainsAsync([node], drain, cancellation);
+        }
     }
 
     private async Task StartDrainsAsync(IReadOnlyList<Node> nodes, DrainSpec drain, CancellationToken cancellation)
@@ -92,7 +121,7 @@ internal sealed class Rehearsal(
             work.SelectedNodes.Count,
             Finished: !open.Any(drain => work.SelectedNodes.Contains(drain.ID)),
             DurationText.Of(duration),
-            [.. jobs.OrderByDescending(job => job.Lost > 0)],
+            [.. jobs.OrderByDescending(job => job.Lost > 0).ThenByDescending(job => job.IsUnjudged)],
             _timeline.FindAll(step => groups.Contains(new GroupKey(step.Namespace, step.JobID, step.TaskGroup))),
             [.. open.OrderByDescending(drain => work.SelectedNodes.Contains(drain.ID))]);
     }

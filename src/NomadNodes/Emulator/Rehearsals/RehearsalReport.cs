@@ -19,7 +19,7 @@ internal sealed record RehearsalReport(
     IReadOnlyList<RehearsalStep> Timeline,
     IReadOnlyList<DrainView> Drains)
 {
-    /// <summary>Whether each run has finished without a loss.</summary>
+    /// <summary>Whether each run has finished without a loss, and has judged all work.</summary>
     public bool Passed { get; init; }
 
     /// <summary>The number of runs.</summary>
@@ -31,7 +31,7 @@ internal sealed record RehearsalReport(
     /// <summary>The result of all runs in words.</summary>
     public string Verdict { get; init; } = "";
 
-    /// <summary>What the rehearsal has assumed about batch work of unknown length; empty if none ran at the start.</summary>
+    /// <summary>The jobs that were already waiting, and what was assumed about batch work of unknown length; empty without both.</summary>
     public string Note { get; init; } = "";
 }
 
@@ -50,8 +50,14 @@ internal sealed record RehearsalJob(
     /// <summary>The number of allocations whose work is lost.</summary>
     public int Lost { get; init; }
 
-    /// <summary>Why work is lost, or why a change of the counts is no loss; empty if there is nothing to explain.</summary>
+    /// <summary>Why work is lost or not judged, or why a change of the counts is no loss; empty if there is nothing to explain.</summary>
     public string Reason { get; init; } = Unplaced;
+
+    /// <summary>Gets whether work needs another node, and the copy cannot tell which nodes its volumes allow.</summary>
+    internal bool IsUnjudged { get; init; }
+
+    /// <summary>Gets whether the group would lose nothing if the selected drains ignored system jobs.</summary>
+    internal bool IsStoppedSystemJob { get; init; }
 
     public static RehearsalJob Of(GroupView group, Snapshot state) => new(
         group.Namespace,

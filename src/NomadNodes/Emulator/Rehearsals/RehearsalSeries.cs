@@ -7,14 +7,11 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>Rehearses a drain of this cluster with a fixed series of random seeds, and reports the worst run.</summary>
+/// <summary>Rehearses a drain of this cluster with a fixed series of random seeds and orders, and reports the worst run.</summary>
 internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory clusters)
 {
     /// <param name="request">A valid request.</param>
-    /// <param name="simulation">The settings of the copies.</param>
-    /// <param name="keepsBatchRunning">Whether batch work of unknown length that runs at the start never ends by itself.</param>
-    public async Task<Outcome<RehearsalReport>> RunAsync(
-        RehearseRequest request, SimulationSettings simulation, bool keepsBatchRunning, CancellationToken cancellation)
+    public async Task<Outcome<RehearsalReport>> RunAsync(RehearseRequest request, RehearsalOptions options, CancellationToken cancellation)
     {
         // All runs use this state, because the cluster can change in the meantime.
         var saved = await replacer.CaptureAsync("rehearsal");
@@ -25,41 +22,34 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory 
 
         var drain = new DrainSpec(request.DeadlineNanoseconds, request.IgnoreSystemJobs);
         var batchJobs = JobsOfUnknownLength(saved.State);
-        var settings = simulation with { KeepsGarbage = true, EndlessJobs = keepsBatchRunning ? batchJobs : null };
-        List<RehearsalReport> runs = [];
-        foreach (var seed in Enumerable.Range(1, request.RunsFor(nodes.Count)))
+        var settings = options.Simulation with { KeepsGarbage = true, EndlessJobs = options.KeepsBatchRunning ? batchJobs : null };
+        var count = request.RunsFor(nodes.Count);
+        List<RehearsalRun> runs = [];
+        foreach (var number in Enumerable.Range(1, count))
         {
-            runs.Add(await clusters.RehearseAsync(
+            options.Progress?.Report($"Playing run {number} of {count}");
+            var order = DrainOrder.Of(nodes, number);
+            var report = await clusters.RehearseAsync(
                 saved.Parts.Time!.Value,
-                settings with { Seed = seed },
-                rehearsal => rehearsal.RunAsync(saved, nodes, drain, request.ParsedLongest, cancellation)));
+                settings with { Seed = number },
+                rehearsal => rehearsal.RunAsync(saved, order, drain, request.ParsedLongest, cancellation));
+            runs.Add(new RehearsalRun(report, order));
         }
 
-        return Summarize(runs) with { Note = batchJobs.Count == 0 ? "" : DescribeBatchWork(batchJobs.Count, settings) };
+        string?[] notes = [DescribeWaitingJobs(saved.State), batchJobs.Count == 0 ? null : DescribeBatchWork(batchJobs.Count, settings)];
+        return RehearsalVerdict.Summarize(runs, options.IgnoreSystemOption) with { Note = string.Join(' ', notes.OfType<string>()) };
     }
 
-    /// <summary>Returns the worst run with the verdict on all: an unfinished one, or else the first that loses most.</summary>
-    public static RehearsalReport Summarize(IReadOnlyList<RehearsalReport> runs)
+    // Work without an allocation has no row, so a pass says nothing about it.
+    private static string? DescribeWaitingJobs(Snapshot state)
     {
-        var worst = runs.OrderBy(run => run.Finished).ThenByDescending(LossOf).First();
-        var losing = runs.Count(run => LossOf(run) > 0);
-        var unfinished = runs.Count(run => !run.Finished);
-        var passed = losing + unfinished == 0;
-        var all = CountText.Of(runs.Count, "run");
-        string?[] sentences =
-        [
-            passed ? $"The rehearsal passed in {all}." : null,
-            unfinished > 0 ? $"{unfinished} of {all} did not finish." : null,
-            losing > 0 ? $"{losing} of {all} lost work." : null,
-            runs.Any(run => run.Finished != worst.Finished || LossOf(run) != LossOf(worst))
-                ? "The result depends on chance, and the report shows the worst run."
-                : null,
-        ];
-        var verdict = string.Join(' ', sentences.OfType<string>());
-        return worst with { Passed = passed, Runs = runs.Count, RunsWithLoss = losing, Verdict = verdict };
+        var waits = new JobWaits(state);
+        var names = Tables.RecordsOf(state.Jobs)
+            .Where(job => job.Status != JobStatus.Dead && waits.Of(job).Count > 0)
+            .Select(job => JobWaits.NameOf(new JobKey(job.Namespace, job.ID), job, group: null))
+            .ToList();
+        return names.Count == 0 ? null : $"These jobs were already waiting before the drain: {string.Join(", ", names)}.";
     }
-
-    private static int LossOf(RehearsalReport run) => run.Jobs.Sum(job => job.Lost);
 
     private static HashSet<(string Namespace, string ID)> JobsOfUnknownLength(Snapshot state) =>
     [
@@ -74,3 +64,11 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory 
             ? $"Such work ends after {DurationText.Of(settings.BatchDuration)}, the value of Simulation:BatchDuration."
             : "Such work keeps running, unless --Simulation:BatchDuration gives it a length.");
 }
+
+/// <summary>What differs between the command and the endpoint.</summary>
+/// <param name="Simulation">The settings of the copies.</param>
+/// <param name="KeepsBatchRunning">Whether batch work of unknown length that runs at the start never ends by itself.</param>
+/// <param name="IgnoreSystemOption">The caller's name for the option that leaves system jobs running.</param>
+/// <param name="Progress">Receives a line when a run begins.</param>
+internal sealed record RehearsalOptions(
+    SimulationSettings Simulation, bool KeepsBatchRunning, string IgnoreSystemOption, IProgress<string>? Progress = null);

@@ -10,6 +10,8 @@ namespace NomadNodes.Emulator;
 /// <summary>The endpoint that shows what a drain would do, on a copy of the cluster.</summary>
 internal static class RehearseControlEndpoints
 {
+    private const string IgnoreSystemOption = "the dashboard's checkbox 'Leave system jobs running', or the field IgnoreSystemJobs";
+
     public static void MapRehearsals(this RouteGroupBuilder control) =>
         control.MapPost("/rehearse", RehearseAsync).Describe(() => RehearseDocs.Rehearse);
 
@@ -23,7 +25,8 @@ internal static class RehearseControlEndpoints
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         try
         {
-            var outcome = await series.RunAsync(body.Value, simulation, keepsBatchRunning: false, ending.Token);
+            var options = new RehearsalOptions(simulation, KeepsBatchRunning: false, IgnoreSystemOption);
+            var outcome = await series.RunAsync(body.Value, options, ending.Token);
             return outcome.Succeeded(out var report, out var error) ? report : error;
         }
         catch (OperationCanceledException) when (!aborted.IsCancellationRequested)

@@ -23,17 +23,18 @@ internal static class RehearseDocs
             * `Filter` selects the nodes with a [filter](filter-language.md), as in `GET /v1/nodes`. Alternatively, `Nodes` lists their full
               IDs. The example shows the defaults of the other fields.
             * `Runs` is at most 100. Above 100 selected nodes, its default is 1. The report shows the worst run: an unfinished one, or else
-              the first that loses most. `RunsWithLoss` counts the runs that lost work.
-            * `Passed` is true if each run has finished without a loss. `Verdict` has the result in words.
+              the first that loses most. `RunsWithLoss` counts the runs that lost work. The runs start the drains in different orders.
+            * `Passed` is true if each run has finished without a loss, and has judged all work. `Verdict` has the result in words.
             * The copy has the cluster's version and edition, and its clients obey the [times in the jobs](clients.md#times). Batch work of
-              unknown length ends after `Simulation:BatchDuration`, and `Note` says so.
+              unknown length ends after `Simulation:BatchDuration`, and `Note` says so. It also names the jobs that were already waiting.
             * A run ends when all drains are complete, including earlier ones, and their allocations run again or have no place. It also
-              ends when `Longest` has passed on the clock of the copy. `Drains` lists the drains that are then still in progress.
-              `Finished` and `Duration` concern only the selected nodes.
+              ends when `Longest` has passed on the copy's clock since its last drain started. `Drains` lists the drains that are then
+              still in progress. `Finished` and `Duration` concern only the selected nodes.
             * `Before`, `Lowest` and `After` count running allocations, including those that are stopping. `TimeBelow` is how long the group
               had fewer of them than before, until the end of the run.
             * `Lost` counts the [lost allocations](commands.md#the-verdict) of a group, and groups with a loss come first. `Reason` explains
-              the loss, or why a change is none. `Unplaced` is the reason why allocations could not be placed.
+              the loss, why a change is none, or why the group was `not judged`. `Unplaced` is the reason why allocations could not be
+              placed.
 
             The command [`nomadnodes rehearse`](commands.md#nomadnodes-rehearse) rehearses without a running server.
             """,

@@ -32,11 +32,11 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
 
     public bool IgnoreSystemJobs { get; set; }
 
-    /// <summary>The longest time to rehearse, on the cluster's clock.</summary>
+    /// <summary>The longest time to rehearse after the last drain has started, on the cluster's clock.</summary>
     [Duration]
     public string? Longest { get; set; }
 
-    /// <summary>The number of runs, each with another random seed.</summary>
+    /// <summary>The number of runs, each with another random seed and order of the drains.</summary>
     public int? Runs { get; set; }
 
     internal long DeadlineNanoseconds => DurationText.ParseNanoseconds(Deadline ?? Hour)!.Value;

@@ -11,6 +11,8 @@ namespace NomadNodes.Emulator;
 internal sealed class SeedRehearsal(
     StateStore store, StepGate gate, DeploymentWriteService deployments, ClockDriver driver, RehearsalSeries series)
 {
+    public const string IgnoreSystemOption = "--ignore-system";
+
     private static readonly TimeSpan AfterDeadlines = TimeSpan.FromHours(24);
 
     /// <summary>
@@ -26,13 +28,16 @@ internal sealed class SeedRehearsal(
 
     /// <param name="request">A valid request. Its Longest is set so that the rehearsal outlasts all deadlines.</param>
     /// <param name="batchDuration">The length of batch work without a run_for, or null if it is unknown.</param>
-    public async Task<Outcome<RehearsalReport>> RunAsync(RehearseRequest request, TimeSpan? batchDuration, CancellationToken cancellation)
+    /// <param name="progress">Receives a line when a run begins.</param>
+    public async Task<Outcome<RehearsalReport>> RunAsync(
+        RehearseRequest request, TimeSpan? batchDuration, IProgress<string> progress, CancellationToken cancellation)
     {
         await CompleteDeploymentsAsync(cancellation);
         var longest = DueTime.Delay(Drains.Select(drain => drain.Deadline).Append(request.DeadlineNanoseconds).Max()) + AfterDeadlines;
         request.Longest = DurationText.Of(longest < ClockDriver.Longest ? longest : ClockDriver.Longest);
         var simulation = batchDuration is { } duration ? new SimulationSettings { BatchDuration = duration } : new SimulationSettings();
-        return await series.RunAsync(request, simulation, keepsBatchRunning: batchDuration is null, cancellation);
+        var options = new RehearsalOptions(simulation, KeepsBatchRunning: batchDuration is null, IgnoreSystemOption, progress);
+        return await series.RunAsync(request, options, cancellation);
     }
 
     // By itself, a deployment notices its healthy allocations a second later, when the drains would already move them.

@@ -11,6 +11,7 @@ internal sealed class RehearsalSeed(string nodes)
 {
     private readonly List<JsonNode> _jobs = [];
     private readonly List<object> _allocs = [];
+    private readonly Dictionary<char, object> _volumes = [];
 
     public string Json => JsonSerializer.Serialize(new { Nodes = nodes.Select(NodeOf), Fill = true, Jobs = _jobs, Allocs = _allocs });
 
@@ -22,14 +23,30 @@ internal sealed class RehearsalSeed(string nodes)
 
     public static string IdOf(char node) => $"5eed000{node}-0000-4000-8000-000000000001";
 
-    /// <summary>Rehearses the drain of the node a.</summary>
+    /// <summary>Gets the field of a group that requests the volume data.</summary>
     /// <param name="fields">Further fields of the request, each with a comma after it.</param>
-    public static async Task<RehearsalReport> RehearseAsync(TestServer server, string fields = "") =>
-        (await server.SendOkAsync("POST", "/_emulator/rehearse", $$"""{ {{fields}} "Filter": "Name == a"}"""))
+    public static string Volume(string fields = "", string type = "host") =>
+        $$""" "Volumes": {"data": { {{fields}} "Name": "data", "Type": "{{type}}", "Source": "data"} }, """;
+
+    /// <summary>Rehearses a drain, by default of the node a.</summary>
+    /// <param name="fields">Further fields of the request, each with a comma after it.</param>
+    public static async Task<RehearsalReport> RehearseAsync(TestServer server, string fields = "", string filter = "Name == a") =>
+        (await server.SendOkAsync("POST", "/_emulator/rehearse", $$"""{ {{fields}} "Filter": "{{filter}}"}"""))
             .Deserialize<RehearsalReport>()!;
 
     public static Task DrainAsync(TestServer server, char node, int hours = 1) => server.SendOkAsync(
         "PUT", $"/v1/node/{IdOf(node)}/drain", $$"""{"DrainSpec": {"Deadline": {{hours * 3_600_000_000_000}} } }""");
+
+    /// <summary>Gives nodes the host volume data.</summary>
+    public RehearsalSeed WithVolume(string on, bool isDynamic = false)
+    {
+        foreach (var node in on)
+        {
+            _volumes[node] = new { data = new { Name = "data", Path = "/srv/data", ID = isDynamic ? IdOf(node) : "" } };
+        }
+
+        return this;
+    }
 
     /// <param name="on">The node of each running allocation.</param>
     /// <param name="job">Further fields of the job, each with a comma after it. The next two parameters have the same form.</param>
@@ -67,11 +84,12 @@ internal sealed class RehearsalSeed(string nodes)
         return server;
     }
 
-    private static object NodeOf(char name) => new
+    private object NodeOf(char name) => new
     {
         ID = IdOf(name),
         Name = name,
         Status = "ready",
+        HostVolumes = _volumes.GetValueOrDefault(name),
         NodeResources = new { Cpu = new { CpuShares = 4000 }, Memory = new { MemoryMB = 1000 }, Disk = new { DiskMB = 9000 } },
     };
 }

@@ -1,5 +1,7 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using NomadNodes.Emulator;
+using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Tests.Emulator.Rehearsals.RehearsalSeed;
 
@@ -35,12 +37,12 @@ public sealed class RehearsalSeriesTests
 
     [Fact]
     public void WorstRun_IsTheFirstThatLosesMost() =>
-        Assert.Equal("3s", RehearsalSeries.Summarize([Run("1s", 0), Run("2s", 1), Run("3s", 2), Run("4s", 2)]).Duration);
+        Assert.Equal("3s", Summarize(Run("1s", 0), Run("2s", 1), Run("3s", 2), Run("4s", 2)).Duration);
 
     [Fact]
     public void UnfinishedRun_IsWorseThanALoss()
     {
-        var report = RehearsalSeries.Summarize([Run("1s", 5), Run("2s", 0) with { Finished = false }]);
+        var report = Summarize(Run("1s", 5), Run("2s", 0) with { Finished = false });
 
         Assert.Equal(("2s", false), (report.Duration, report.Passed));
         Assert.StartsWith("1 of 2 runs did not finish. 1 of 2 runs lost work.", report.Verdict, StringComparison.Ordinal);
@@ -54,6 +56,38 @@ public sealed class RehearsalSeriesTests
         Assert.EndsWith("100h0m0s, the value of Simulation:BatchDuration.", (await RehearseAsync(server)).Note, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("service", 2000, false)]
+    [InlineData("system", 2000, false)]
+    [InlineData("service", 100, true)]
+    public async Task Note_NamesTheJobsThatWereWaiting(string type, int memory, bool isPaused)
+    {
+        var seed = JsonNode.Parse(new RehearsalSeed("ab").Job("runs", "b").Job("waits", "", memory, type, count: 1).Json)!;
+        seed["SchedulerConfiguration"] = new JsonObject { ["PauseEvalBroker"] = isPaused };
+        await using var server = await new RehearsalSeed("").StartAsync();
+        await server.SendOkAsync("PUT", "/_emulator/state", seed.ToJsonString());
+
+        var report = await RehearseAsync(server, "\"Runs\": 1,");
+
+        Assert.True(report.Passed);
+        Assert.Equal("These jobs were already waiting before the drain: waits.", report.Note);
+    }
+
+    [Theory]
+    [InlineData("service", 100, true)]
+    [InlineData("service", 700, false)]
+    [InlineData("sysbatch", 100, false)]
+    public async Task Verdict_NamesTheCheckbox_IfOnlySystemJobsAreLost(string type, int memory, bool isNamed)
+    {
+        var seed = new RehearsalSeed("ab").Job("logs", "ab", type: "system", count: 1).Job("work", "a", memory, type).Job("db", "b", 700);
+        await using var server = await seed.StartAsync();
+
+        var report = await RehearseAsync(server, "\"Runs\": 1,");
+
+        Assert.False(report.Passed);
+        Assert.Equal(isNamed, report.Verdict.Contains("'Leave system jobs running'", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task EmptyListOfNodes_DoesNotHideTheFilter()
     {
@@ -61,6 +95,9 @@ public sealed class RehearsalSeriesTests
 
         Assert.Equal(1, (await RehearseAsync(server, "\"Nodes\": [],")).Nodes);
     }
+
+    private static RehearsalReport Summarize(params RehearsalReport[] reports) =>
+        RehearsalVerdict.Summarize([.. reports.Select(report => new RehearsalRun(report, DrainOrder.Of([new Node()], run: 1)))], "");
 
     private static RehearsalReport Run(string duration, int lost) =>
         new(1, Finished: true, duration, [new RehearsalJob("default", "web", "g", 5, 0, 5 - lost, "0s", "") { Lost = lost }], [], []);

@@ -25,12 +25,15 @@ export async function rehearse(selection) {
 /** @param {string} text A duration of Go. */
 const seconds = text => (nanoseconds(text) ?? 0) / 1e9;
 
+/** @param {GroupReport} job */
+const fails = job => job.Lost > 0 || job.Reason.startsWith("not judged");
+
 /** @param {Report} report */
 function view(report) {
   const lost = report.Jobs.filter(job => job.Lost > 0);
-  const recovered = report.Jobs.filter(job => job.Lost === 0 && job.Lowest < job.Before && job.After >= job.Before);
-  // The server lists the losses first, and none of them is cut off.
-  const rows = report.Jobs.slice(0, Math.max(mostRows, lost.length));
+  const recovered = report.Jobs.filter(job => !fails(job) && job.Lowest < job.Before && job.After >= job.Before);
+  // The server lists the groups that fail first, and none of them is cut off.
+  const rows = report.Jobs.slice(0, Math.max(mostRows, report.Jobs.filter(fails).length));
   return html`
     <p><b class="${!report.Passed && "failed"}">${report.Verdict}</b></p>
     <p>${report.Finished ? html`Draining ${plural(report.Nodes, "node")} takes <b>${durationText(seconds(report.Duration))}</b>.` : html`The drain of ${plural(report.Nodes, "node")} has <b>not ended</b> after ${durationText(seconds(report.Duration))}.`}
@@ -40,7 +43,7 @@ function view(report) {
     ${report.Note && html`<p class="hint">${report.Note}</p>`}
     ${report.Drains.slice(0, mostRows).map(drain => html`<p class="hint">The drain of ${drain.Name} waits for ${drain.WaitsFor.join("; ")}.</p>`)}
     ${report.Jobs.length > 0 && html`<table class="card"><thead><tr><th>Job</th><th>Group</th><th class="number">Before</th><th class="number">Lowest</th><th class="number">After</th><th class="number">Time below</th><th class="wide">Instances over time</th></tr></thead>
-    <tbody>${rows.map(job => html`<tr class="${job.Lost > 0 && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
+    <tbody>${rows.map(job => html`<tr class="${fails(job) && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
       <td class="number" data-label="below for">${job.After < job.Before ? "to the end" : job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Reason}</td></tr>`)}</tbody></table>`}
     ${report.Jobs.length > rows.length && html`<p>${plural(report.Jobs.length - rows.length, "more group")} in the response of the command.</p>`}`;
 }
