@@ -7,7 +7,7 @@ namespace NomadNodes.Cli.Export;
 /// <summary>
 /// Replaces values in jobs that can be secret: the values of environment variables, the texts of templates, the headers and options of
 /// artifacts, the headers of checks, the metadata of a dispatch, all values whose name looks like that of a credential, and the secrets in
-/// URLs. The names are kept.
+/// URLs. The names are kept. Several threads can redact different jobs.
 /// </summary>
 /// <param name="keeps">Whether to keep all values.</param>
 internal sealed class JobSecrets(bool keeps)
@@ -17,8 +17,10 @@ internal sealed class JobSecrets(bool keeps)
         "Env", "EmbeddedTmpl", "GetterHeaders", "GetterOptions", "Header", "auth",
     };
 
+    private int _redacted;
+
     /// <summary>Gets the number of replaced values.</summary>
-    public int Redacted { get; private set; }
+    public int Redacted => _redacted;
 
     /// <summary>Gets whether a name belongs to a secret. Unlike the journal, whose values tests read, a seed also hides all keys.</summary>
     public static bool IsSecretName(string name) => SecretNames.Name(name) || EndsWithKey(name);
@@ -76,7 +78,7 @@ internal sealed class JobSecrets(bool keeps)
         }
         else if (scope is Scope.ConfigSecret && scalar.GetValueKind() is JsonValueKind.Number)
         {
-            Redacted++;
+            Interlocked.Increment(ref _redacted);
             replace(SecretNames.Redacted);
         }
         else if (scalar.TryGetValue<string>(out var text) && text.Length > 0)
@@ -84,7 +86,7 @@ internal sealed class JobSecrets(bool keeps)
             var shown = scope is Scope.Secret or Scope.ConfigSecret ? SecretNames.Redacted : AddressSecrets.Redact(text);
             if (shown != text)
             {
-                Redacted++;
+                Interlocked.Increment(ref _redacted);
                 replace(shown);
             }
         }
@@ -93,10 +95,12 @@ internal sealed class JobSecrets(bool keeps)
     private static Scope ScopeOf(string name, Scope outer) => (outer, name) switch
     {
         (Scope.Secret or Scope.ConfigSecret, _) => outer,
-        (Scope.Labels, _) => Scope.Job,
+        (Scope.BlockNames, _) => Scope.Job,
+        (Scope.Metadata, _) => IsSecretName(name) ? Scope.ConfigSecret : outer,
+        (Scope.Job, "Meta" or "CanaryMeta") or (Scope.Config, "labels") => Scope.Metadata,
         (Scope.Job, "Config") => Scope.Config,
         (Scope.Job, "Policy") => Scope.Policy,
-        (Scope.Job, "Volumes" or "TaggedAddresses" or "EnvoyGatewayBindAddresses") or (Scope.Policy, "check") => Scope.Labels,
+        (Scope.Job, "Volumes" or "TaggedAddresses" or "EnvoyGatewayBindAddresses") or (Scope.Policy, "check") => Scope.BlockNames,
         // These blocks say where a secret is. Their Env and Config can contain one.
         (Scope.Job, "Secrets") => Scope.Job,
         _ when !SecretMembers.Contains(name) && !IsSecretName(name) => outer,
@@ -112,11 +116,14 @@ internal sealed class JobSecrets(bool keeps)
     /// <summary>The meaning of the names in an object.</summary>
     private enum Scope
     {
-        /// <summary>Nomad's members, or the keys of metadata.</summary>
+        /// <summary>Nomad's members.</summary>
         Job,
 
         /// <summary>Names that the user has given to blocks, such as volumes. They say nothing about the values.</summary>
-        Labels,
+        BlockNames,
+
+        /// <summary>The keys of metadata and of a container's labels. There, env or auth is not Nomad's member of that name.</summary>
+        Metadata,
 
         /// <summary>The options of a driver or provider, which can have any form.</summary>
         Config,

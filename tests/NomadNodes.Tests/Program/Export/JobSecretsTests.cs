@@ -21,6 +21,8 @@ public sealed class JobSecretsTests
     [InlineData("""{"Scaling":{"Policy":{"check":[{"token-rate":[{"query":"q","api_key":"x"}]}]}}}""")]
     [InlineData("""{"Config":{"auth":[{"password":1234}]}}""")]
     [InlineData("""{"Config":{"port":80,"api_key":1234}}""")]
+    [InlineData("""{"Meta":{"Secrets":"x","env":"prod"}}""")]
+    [InlineData("""{"Config":{"labels":[{"db_password":1234,"env":"prod"}]}}""")]
     public void Redact_TakesTheValueOut(string job)
     {
         var (text, count) = Redacted(job, keeps: false);
@@ -36,6 +38,8 @@ public sealed class JobSecretsTests
     [InlineData("""{"Proxy":{"EnvoyGatewayBindAddresses":{"auth":{"Address":"0.0.0.0"}}}}""", false)]
     [InlineData("""{"Env":{"A":"b"}}""", true)]
     [InlineData("""{"Resources":{"SecretsMB":8},"Config":{"port":80,"use_token":true}}""", false)]
+    [InlineData("""{"Meta":{"env":"prod","auth":"oidc","Header":"on"},"Services":[{"CanaryMeta":{"env":"test"}}]}""", false)]
+    [InlineData("""{"Config":{"labels":[{"env":"prod"}],"mount":[{"volume_options":{"labels":{"auth":"none"}}}]}}""", false)]
     public void Redact_LeavesTheJob_IfThereIsNothingToHide(string job, bool keeps) => Assert.Equal((job, 0), Redacted(job, keeps));
 
     [Theory]
@@ -74,6 +78,14 @@ public sealed class JobSecretsTests
     [InlineData("jdbc:sqlserver://db;Password={a;b};x=1 -v", "jdbc:sqlserver://db;Password=redacted;x=1 -v")]
     [InlineData("nomad.example/a?ref=v1;token=abc&region=eu", "nomad.example/a?ref=v1;token=redacted&region=eu")]
     [InlineData("curl http://nomad.example; a=1;password=$1", "curl http://nomad.example; a=1;password=$1")]
+    [InlineData("https://abc:@nomad.example/a.git", "https://redacted:@nomad.example/a.git")]
+    [InlineData("nomad.example/a?password=a?rest&ref=v1", "nomad.example/a?password=redacted&ref=v1")]
+    [InlineData("nomad.example/a?next=/b?token=?abc&ref=v1", "nomad.example/a?next=/b?token=redacted&ref=v1")]
+    [InlineData("https://me:a/b+c@nomad.example/a@1.zip", "https://me:redacted@nomad.example/a@1.zip")]
+    [InlineData("s3://me:/a/b@c@nomad.example", "s3://me:redacted@nomad.example")]
+    [InlineData("redis://:12a/b@nomad.example", "redis://:redacted@nomad.example")]
+    [InlineData("docker://me:a/b@nomad.example/redis:7@" + Digest, "docker://me:redacted@nomad.example/redis:7@" + Digest)]
+    [InlineData("http://nomad.example:$PORT/a?token=b@c", "http://nomad.example:$PORT/a?token=redacted")]
     public void Url_LosesOnlyItsSecrets(string sent, string shown)
     {
         var job = new JsonObject { ["GetterSource"] = sent };
@@ -82,6 +94,20 @@ public sealed class JobSecretsTests
 
         Assert.Equal(shown, (string?)job["GetterSource"]);
     }
+
+    [Fact]
+    public void Url_InMetadata_LosesItsPassword() => Assert.Equal(
+        """{"Meta":{"env":"https://me:redacted@nomad.example"}}""",
+        Redacted("""{"Meta":{"env":"https://me:abc@nomad.example"}}""", keeps: false).Text);
+
+    [Theory]
+    [InlineData("https://nomad.example:22/a@b")]
+    [InlineData("http://[::1]:8080/a@b")]
+    [InlineData("http://nomad.example:${NOMAD_PORT_http}/a@b")]
+    [InlineData("mongodb://a:27017,b:27017/db?user=me@corp")]
+    [InlineData("https://nomad.example/a:b/c@d")]
+    [InlineData("nomad.example/a?password=&ref=a?b")]
+    public void Url_WithoutSecrets_Stays(string url) => Assert.Equal(url, AddressSecrets.Redact(url));
 
     private static (string Text, int Count) Redacted(string json, bool keeps)
     {
