@@ -1,6 +1,4 @@
 using System.Security.Authentication;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 
 namespace NomadNodes.Cli.Export;
 
@@ -12,15 +10,8 @@ internal static class ExportCommand
 {
     public const string Name = "export";
 
-    private static readonly JsonSerializerOptions Indented = new()
-    {
-        WriteIndented = true,
-        NewLine = "\n",
-        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
-    };
-
     public static Task<int> RunAsync(string[] args) =>
-        RunAsync(args, Environment.GetEnvironmentVariable, TimeProvider.System, Console.Out, Console.Error);
+        RunAsync(args, Environment.GetEnvironmentVariable, TimeProvider.System, Console.Out, Console.Error, ProgressLine.Terminal);
 
     /// <summary>Runs the command.</summary>
     /// <param name="args">The arguments after the name of the command.</param>
@@ -30,32 +21,38 @@ internal static class ExportCommand
     /// <param name="time">Measures the pauses before retries, and the remaining time of drains.</param>
     /// <param name="output">Receives the seed, unless it is written to a file.</param>
     /// <param name="errors">Receives a summary of the export, or the error.</param>
+    /// <param name="terminal">Receives the progress, unless it is null.</param>
     public static Task<int> RunAsync(
-        string[] args, Func<string, string?> environment, TimeProvider time, TextWriter output, TextWriter errors)
+        string[] args,
+        Func<string, string?> environment,
+        TimeProvider time,
+        TextWriter output,
+        TextWriter errors,
+        TextWriter? terminal = null)
     {
         var command = new ExportCommandLine();
-        command.SetAction((parsed, _) => ExportAsync(() => command.Read(parsed, environment), time, output, errors));
+        command.SetAction((parsed, _) => ExportAsync(() => command.Read(parsed, environment), time, output, errors, terminal));
         return CommandLine.RunAsync(command, args, output, errors);
     }
 
-    private static async Task<int> ExportAsync(Func<ExportOptions> readOptions, TimeProvider time, TextWriter output, TextWriter errors)
+    private static async Task<int> ExportAsync(
+        Func<ExportOptions> readOptions, TimeProvider time, TextWriter output, TextWriter errors, TextWriter? terminal)
     {
         try
         {
             var options = readOptions();
             using var cluster = new RemoteCluster(options, time);
-            var seed = await new SeedReader(cluster, options, time).ReadAsync();
-            var text = seed.Document.ToJsonString(Indented) + "\n";
+            var (seed, summary) = await ReadAsync(cluster, options, time, terminal);
             if (options.Output.Length == 0)
             {
-                await output.WriteAsync(text);
+                await seed.WriteAsync(output);
             }
             else
             {
-                await File.WriteAllTextAsync(options.Output, text);
+                await OutputFile.WriteAsync(options.Output, seed.WriteAsync);
             }
 
-            await errors.WriteEscapedLineAsync(seed.Summary);
+            await errors.WriteEscapedLineAsync(summary);
             return 0;
         }
         catch (Exception error) when (error is ExportException or AuthenticationException or IOException or UnauthorizedAccessException)
@@ -63,6 +60,14 @@ internal static class ExportCommand
             await errors.WriteEscapedLineAsync(error.Message);
             return 1;
         }
+    }
+
+    // The progress ends here, because the seed can go to the same terminal.
+    private static async Task<(ExportedSeed Seed, string Summary)> ReadAsync(
+        RemoteCluster cluster, ExportOptions options, TimeProvider time, TextWriter? terminal)
+    {
+        using var progress = new ProgressLine(terminal, time);
+        return await new SeedReader(cluster, options, time, progress).ReadAsync();
     }
 }
 

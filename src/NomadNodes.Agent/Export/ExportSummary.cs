@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
-using System.Text.Json.Nodes;
+using NomadNodes.Emulator;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Cli.Export;
 
@@ -10,66 +11,70 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
 {
     private const string DefaultRegion = "global";
 
-    private static readonly (string List, string Noun)[] Lists =
-        [("NodePools", "node pool"), ("Nodes", "node"), ("Namespaces", "namespace"), ("Allocs", "allocation"), ("Jobs", "job")];
-
     private int _withoutLayers;
 
     /// <summary>Gets the descriptions of what the token cannot read.</summary>
     public ConcurrentQueue<string> Forbidden { get; } = new();
 
-    public SortedSet<string> UnsupportedMembers { get; } = new(StringComparer.Ordinal);
+    public IEnumerable<string> UnsupportedMembers { get; set; } = [];
 
     public bool IsSchedulerForbidden { get; set; }
+
+    public bool IsSchedulerPaused { get; set; }
+
+    public int RedactedValues { get; set; }
 
     public int OmittedJobs { get; set; }
 
     public void CountNodeWithoutMetadataLayers() => Interlocked.Increment(ref _withoutLayers);
 
-    public async Task<string> DescribeAsync(JsonObject seed, IReadOnlyList<RemoteJob> jobs, int redactedValues) =>
-        DescribeContent(seed, redactedValues)
+    public async Task<string> DescribeAsync(ExportedSeed seed, IReadOnlyList<RemoteNode> nodes, IReadOnlyList<RemoteJob> jobs) =>
+        DescribeContent(seed)
         + await DescribeForbiddenAsync()
-        + DescribeDifferences(seed, jobs)
+        + DescribeDifferences(nodes, jobs)
         + await RemoteVersion.DescribeAsync(cluster, suitsRehearsal: options.Allocations)
-        + await DescribeRegionAsync(seed);
+        + await DescribeRegionAsync(jobs);
 
     private static string Listing(string title, IEnumerable<string> names) =>
         string.Join(", ", names.Order(StringComparer.Ordinal)) is { Length: > 0 } list ? $" {title}: {list}." : "";
 
-    private static string NameOf(RemoteJob remote)
-    {
-        var job = remote.Job.JobKeyIn("ID");
-        return job.Namespace == Namespace.Default ? $"'{job.ID}'" : $"'{job.ID}' of the namespace '{job.Namespace}'";
-    }
+    private static string NameOf(JobKey job) =>
+        job.Namespace == Namespace.Default ? $"'{job.ID}'" : $"'{job.ID}' of the namespace '{job.Namespace}'";
 
-    private static string DescribeDifferences(JsonObject seed, IReadOnlyList<RemoteJob> jobs)
+    private string DescribeDifferences(IReadOnlyList<RemoteNode> nodes, IReadOnlyList<RemoteJob> jobs)
     {
-        var disconnected = seed.Items("Nodes").Where(node => node.Text("Status") == NodeStatus.Disconnected);
-        var paused = seed[nameof(StateDocument.SchedulerConfiguration)].IsTrue("PauseEvalBroker")
-            ? " The scheduler is paused (PauseEvalBroker), so the copy places nothing."
-            : "";
+        var volumes = new UnmodelledVolumes(nodes.SelectMany(node => node.DynamicVolumes));
+        var paused = IsSchedulerPaused ? " The scheduler is paused (PauseEvalBroker), so the copy places nothing." : "";
         var count = jobs.Count(job => job.HasUnknownLength);
         var batch = count > 0
             ? $" The length of {CountText.Of(count, "batch job")} is unknown. "
                 + "To keep such work running, start the server with a long --Simulation:BatchDuration, such as 24h."
             : "";
-        return Listing("The copy lacks the unfinished or failed rollouts of these jobs", NamesOf(job => job.IsInRollout))
-            + Listing("The copy can replace or give up the stopped work of these jobs sooner", NamesOf(job => job.WaitsWithStoppedWork))
-            + Listing("These disconnected nodes never go down in the copy", disconnected.Select(node => $"'{node.Text("Name")}'"))
-            + Listing("The unknown allocations of these jobs never expire", NamesOf(job => job.HasUnknownWork))
+        return Listing("The copy lacks the unfinished or failed rollouts of these jobs", JobsWhere(job => job.IsInRollout))
+            + Listing("The copy can replace or give up the stopped work of these jobs sooner", JobsWhere(job => job.WaitsWithStoppedWork))
+            + Listing("These disconnected nodes never go down in the copy", NodesWhere(node => node.IsDisconnected))
+            + Listing("The unknown allocations of these jobs never expire", JobsWhere(job => job.HasUnknownWork))
+            + Listing(
+                "The copy cannot model the volumes of these jobs, so a rehearsal does not judge their moves",
+                JobsWhere(job => volumes.Among(job.Volumes).Count > 0))
+            + Listing(
+                "The drains of these nodes are overdue by the clock of this machine, so they will be forced in the copy",
+                NodesWhere(node => node.HasOverdueDrain))
             + paused
             + batch;
 
-        IEnumerable<string> NamesOf(Func<RemoteJob, bool> differs) => jobs.Where(differs).Select(NameOf);
+        IEnumerable<string> JobsWhere(Func<RemoteJob, bool> differs) => jobs.Where(differs).Select(job => NameOf(job.Key));
+
+        IEnumerable<string> NodesWhere(Func<RemoteNode, bool> differs) => nodes.Where(differs).Select(node => $"'{node.Name}'");
     }
 
-    private string DescribeContent(JsonObject seed, int redactedValues)
+    private string DescribeContent(ExportedSeed seed)
     {
-        var counts = Lists.Where(one => seed.ContainsKey(one.List)).Select(one => CountText.Of(seed.Items(one.List).Count(), one.Noun));
+        var counts = seed.Lists.Select(list => CountText.Of(list.Records.Count, list.Noun));
         var (drains, reason) = options.Allocations ? ("", "finished or stopped") : ("drains, ", "finished, or started by another job");
         var jobs = OmittedJobs > 0 ? $", {CountText.Of(OmittedJobs, "job")} ({reason})" : "";
-        var redacted = redactedValues > 0
-            ? $" The export replaced {CountText.Of(redactedValues, "value")} in jobs with '{SecretNames.Redacted}', because such "
+        var redacted = RedactedValues > 0
+            ? $" The export replaced {CountText.Of(RedactedValues, "value")} in jobs with '{SecretNames.Redacted}', because such "
                 + "values may be secret (--keep-values keeps them)."
             : "";
         var metadata = _withoutLayers > 0
@@ -97,11 +102,11 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
         return forbidden + limited + scheduler;
     }
 
-    private async Task<string> DescribeRegionAsync(JsonObject seed)
+    private async Task<string> DescribeRegionAsync(IReadOnlyList<RemoteJob> jobs)
     {
         var region = options.Region.Length > 0
             ? options.Region
-            : seed.Items("Jobs").Select(job => job.Text("Region")).FirstOrDefault(name => name.Length > 0);
+            : jobs.Select(job => job.Region).FirstOrDefault(name => name.Length > 0);
         region ??= await cluster.FindOnlyRegionAsync();
         return region is null or DefaultRegion ? "" : $" Start the server with --Agent:Region {region}, the region of this cluster.";
     }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.IO.Pipelines;
 using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -17,6 +18,9 @@ internal sealed class RemoteCluster : IDisposable
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ClientTimeout = TimeSpan.FromSeconds(10);
+
+    // The timeout of HttpClient ends with the headers.
+    private static readonly TimeSpan BodyTimeout = TimeSpan.FromSeconds(100);
 
     private readonly ExportOptions _options;
     private readonly TimeProvider _time;
@@ -44,29 +48,34 @@ internal sealed class RemoteCluster : IDisposable
     public Uri Address => _options.From;
 
     /// <summary>Reads a list that the export requires.</summary>
+    /// <param name="add">Receives each record when it arrives.</param>
     /// <exception cref="ExportException">The list cannot be read.</exception>
-    public async Task<IReadOnlyList<JsonObject>> ReadListAsync(string path)
+    public async Task ReadListAsync(string path, Action<JsonObject> add)
     {
-        var response = await GetAsync(path);
-        return response.IsAllowed ? ListOf(response) : throw new ExportException(
-            $"GET {response.Path} was refused with {(int)response.Status}: {response.Text}. "
-                + "Use a token that may read it, in --token or NOMAD_TOKEN.");
-    }
-
-    /// <summary>Reads a list that the token may not be allowed to read.</summary>
-    /// <param name="path">The path, with its query.</param>
-    /// <param name="isInEveryVersion">Whether all versions of Nomad have the list. If not, a missing list is empty.</param>
-    /// <returns>The list, or null if the token may not read it.</returns>
-    /// <exception cref="ExportException">The request has failed for another reason.</exception>
-    public async Task<IReadOnlyList<JsonObject>?> ReadAllowedListAsync(string path, bool isInEveryVersion = true)
-    {
-        var response = await GetAsync(path);
+        var response = await GetAsync(path, addToList: add);
         if (!response.IsAllowed)
         {
-            return null;
+            throw new ExportException(
+                $"GET {response.Path} was refused with {(int)response.Status}: {response.Text}. "
+                    + "Use a token that may read it, in --token or NOMAD_TOKEN.");
         }
 
-        return response.Status is HttpStatusCode.NotFound && !isInEveryVersion ? [] : ListOf(response);
+        if (response.Status is HttpStatusCode.NotFound)
+        {
+            throw NoList(response.Path, response.Status);
+        }
+    }
+
+    /// <summary>Reads a list, and returns whether the token may read it.</summary>
+    /// <param name="path">The path, with its query.</param>
+    /// <param name="add">Receives each record when it arrives.</param>
+    /// <param name="isInEveryVersion">Whether all versions of Nomad have the list. If not, a missing list is empty.</param>
+    /// <exception cref="ExportException">The request has failed for another reason.</exception>
+    public async Task<bool> TryReadListAsync(string path, Action<JsonObject> add, bool isInEveryVersion = true)
+    {
+        var response = await GetAsync(path, addToList: add);
+        var isMissing = response.Status is HttpStatusCode.NotFound && isInEveryVersion;
+        return isMissing ? throw NoList(response.Path, response.Status) : response.IsAllowed;
     }
 
     /// <summary>Reads a record. It is null if it does not exist or the token may not read it.</summary>
@@ -132,7 +141,8 @@ internal sealed class RemoteCluster : IDisposable
         }
     }
 
-    private async Task<RemoteResponse> GetAsync(string path, bool isForClient = false)
+    /// <param name="addToList">Receives the records of a list one by one, in place of the response's body.</param>
+    private async Task<RemoteResponse> GetAsync(string path, bool isForClient = false, Action<JsonObject>? addToList = null)
     {
         var url = _options.Region.Length == 0
             ? path
@@ -140,7 +150,14 @@ internal sealed class RemoteCluster : IDisposable
         try
         {
             using var response = await SendWithRetriesAsync(new Uri(_root, url), isForClient);
-            var text = await response.Content.ReadAsStringAsync();
+            using var timeout = new CancellationTokenSource(isForClient ? ClientTimeout : BodyTimeout);
+            if (addToList is not null && response.StatusCode is HttpStatusCode.OK)
+            {
+                await ReadRecordsAsync(response.Content, addToList, timeout);
+                return new(url, response.StatusCode, Text: "", Body: null);
+            }
+
+            var text = await response.Content.ReadAsStringAsync(timeout.Token);
             return response.StatusCode switch
             {
                 HttpStatusCode.OK => new(url, response.StatusCode, text, JsonNode.Parse(text)),
@@ -149,14 +166,39 @@ internal sealed class RemoteCluster : IDisposable
                 _ => throw new ExportException($"GET {url} failed with {(int)response.StatusCode}: {text.Trim()}"),
             };
         }
-        catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
+        catch (Exception error) when (error is HttpRequestException or IOException or OperationCanceledException)
         {
             throw new ExportException(
                 $"{_options.From} does not respond{DescribeProxy()}: {error.GetBaseException().Message}{HintAt(error)}");
         }
         catch (Exception error) when (error is JsonException or InvalidDataException)
         {
-            throw new ExportException($"GET {url} did not return JSON. Is {_options.From} the address of a Nomad server?");
+            var expected = addToList is null ? "JSON" : "a list in JSON";
+            throw new ExportException($"GET {url} did not return {expected}. Is {_options.From} the address of a Nomad server?");
+        }
+    }
+
+    private static async Task ReadRecordsAsync(HttpContent content, Action<JsonObject> add, CancellationTokenSource timeout)
+    {
+        var reader = PipeReader.Create(await content.ReadAsStreamAsync(timeout.Token));
+        await using var body = reader.AsStream();
+        var start = (await reader.ReadAsync(timeout.Token)).Buffer;
+        // The serializer would take null for an empty list.
+        if (start.FirstSpan.TrimStart(" \t\r\n"u8).StartsWith("n"u8))
+        {
+            throw new JsonException();
+        }
+
+        reader.AdvanceTo(start.Start);
+        await foreach (var element in JsonSerializer.DeserializeAsyncEnumerable<JsonNode>(body, cancellationToken: timeout.Token))
+        {
+            if (element is JsonObject record)
+            {
+                add(record);
+            }
+
+            // A list can take any time, as long as it goes on.
+            timeout.CancelAfter(BodyTimeout);
         }
     }
 
@@ -192,7 +234,8 @@ internal sealed class RemoteCluster : IDisposable
                 Authenticate(request);
             }
 
-            var response = await _clients.GetOrAdd(server, key => new(() => CreateClient(key))).Value.SendAsync(request, timeout);
+            var client = _clients.GetOrAdd(server, key => new(() => CreateClient(key))).Value;
+            var response = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, timeout);
             if ((int)response.StatusCode is < 300 or >= 400 || response.Headers.Location is not { } location || redirects == MaxRedirects)
             {
                 return response;
@@ -220,10 +263,8 @@ internal sealed class RemoteCluster : IDisposable
         request.Headers.Authorization = Credentials.Basic(_options.HttpAuth);
     }
 
-    private IReadOnlyList<JsonObject> ListOf(RemoteResponse response) => response.Body is JsonArray list
-        ? [.. list.OfType<JsonObject>()]
-        : throw new ExportException(
-            $"GET {response.Path} did not return a list, but {(int)response.Status}. Is {_options.From} the address of a Nomad server?");
+    private ExportException NoList(string path, HttpStatusCode status) =>
+        new($"GET {path} did not return a list, but {(int)status}. Is {_options.From} the address of a Nomad server?");
 
     private string DescribeProxy() =>
         _options.Proxies.Find(_root) is { } proxy ? $" through the proxy {ServerHandler.WithoutCredentials(proxy)}" : "";

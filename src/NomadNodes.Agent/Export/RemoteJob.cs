@@ -1,125 +1,137 @@
 using System.Text.Json.Nodes;
+using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.State;
 
 namespace NomadNodes.Cli.Export;
 
-/// <summary>A job of the cluster with its work. Decides what a copy needs to continue that work.</summary>
-/// <param name="Job">The whole job.</param>
-/// <param name="Stub">Its entry in the list, which has the summary.</param>
-/// <param name="Allocs">The stubs of its allocations.</param>
-/// <param name="PendingEvals">The IDs of its evaluations that have yet to run.</param>
-/// <param name="Deployments">Its deployments.</param>
-internal sealed record RemoteJob(
-    JsonObject Job,
-    JsonObject? Stub,
-    IReadOnlyList<JsonObject> Allocs,
-    IReadOnlySet<string> PendingEvals,
-    IReadOnlyList<JsonObject> Deployments)
+/// <summary>A job of the cluster with its work. Decides what a copy needs to continue that work, and keeps nothing else.</summary>
+/// <param name="job">The whole job.</param>
+/// <param name="record">The job as the seed has it.</param>
+/// <param name="hasQueuedWork">Whether its summary counts allocations that have no place.</param>
+internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueuedWork)
 {
-    private static readonly string[] AllocMembers =
-    [
-        "ID", "Namespace", "JobID", "TaskGroup", "Name", "NodeID", "NodeName", "DesiredStatus", "DesiredTransition", "ClientStatus",
-        "AllocatedResources", "NextAllocation", "RescheduleTracker", "CreateTime", "ModifyTime",
-    ];
+    private readonly string _type = job.Text("Type");
+    private readonly long _version = job.Number("Version");
+    private readonly long _createIndex = job.Number("CreateIndex");
+    private readonly bool _isDead = job.Text("Status") == JobStatus.Dead;
+    private readonly List<Group> _groups =
+        [.. job.Items("TaskGroups").Select(group => new Group(group.Text("Name"), group.Number("Count")))];
+    private readonly List<Work> _work = [];
+    private readonly HashSet<string> _pendingEvals = [];
+    private (long CreateIndex, string Status) _lastDeployment = (-1, "");
 
-    /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>
-    public bool IsWaiting =>
-        PendingEvals.Count > 0
-        || (Stub?["JobSummary"]).Items("Summary").Any(group => group.Number("Queued") > 0)
-        || Allocs.Any(alloc => IsLive(alloc) && alloc["DesiredTransition"].IsTrue("Migrate"));
+    public JobKey Key { get; } = job.JobKeyIn("ID");
+
+    public string NodePool { get; } = job.Text("NodePool");
+
+    public string Region { get; } = job.Text("Region");
+
+    public IReadOnlyList<GroupVolume> Volumes { get; } =
+        [.. job.Items("TaskGroups").SelectMany(group => group.Items("Volumes")).Select(VolumeOf)];
+
+    /// <summary>Gets whether the setting Simulation:BatchDuration decides when the job ends in a copy.</summary>
+    public bool HasUnknownLength { get; } =
+        JobType.Finishes(job.Text("Type"))
+        && job["Periodic"] is null
+        && (job["ParameterizedJob"] is null || job.IsTrue("Dispatched"))
+        && job.Items("TaskGroups")
+            .SelectMany(group => group.Items("Tasks"))
+            .Any(task => task["Lifecycle"] is null && task["Config"].Text("run_for").Length == 0);
 
     /// <summary>Gets whether the rollout of the job's version is in progress or has failed. Both limit what the scheduler does.</summary>
     public bool IsInRollout =>
-        Allocs.Any(alloc => IsLive(alloc) && !IsOfThisVersion(alloc))
-        || Deployments.Where(IsOfThisVersion).MaxBy(deployment => deployment.Number("CreateIndex")).Text("Status")
-            is not ("" or DeploymentStatus.Successful or DeploymentStatus.Cancelled);
+        LiveAllocations.Any(alloc => !IsOfThisVersion(alloc.CreateIndex, alloc.JobVersion))
+        || _lastDeployment.Status is not ("" or DeploymentStatus.Successful or DeploymentStatus.Cancelled);
 
     /// <summary>
     /// Gets whether the evaluation at the start of the copy can change the counts. Nomad: depending on the version, the next evaluation
     /// replaces stopped batch work, or takes it for finished.
     /// </summary>
     public bool WaitsWithStoppedWork =>
-        Job.Text("Type") == JobType.Batch
-        && IsWaiting
-        && Job.Items("TaskGroups").SelectMany(AllocationsOf).Any(alloc => alloc.Text("DesiredStatus") == AllocDesiredStatus.Stop);
+        _type == JobType.Batch && IsWaiting && _groups.SelectMany(WorkOf).Any(work => work.Alloc.DesiredStatus == AllocDesiredStatus.Stop);
 
-    public bool HasUnknownWork => Allocs.Any(alloc => IsLive(alloc) && alloc.Text("ClientStatus") == AllocClientStatus.Unknown);
+    public bool HasUnknownWork => LiveAllocations.Any(alloc => alloc.ClientStatus == AllocClientStatus.Unknown);
 
-    /// <summary>Gets whether the setting Simulation:BatchDuration decides when the job ends in a copy.</summary>
-    public bool HasUnknownLength =>
-        Finishes
-        && Job["Periodic"] is null
-        && (Job["ParameterizedJob"] is null || Job.IsTrue("Dispatched"))
-        && Job.Items("TaskGroups")
-            .SelectMany(group => group.Items("Tasks"))
-            .Any(task => task["Lifecycle"] is null && task["Config"].Text("run_for").Length == 0);
+    /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>
+    private bool IsWaiting => _pendingEvals.Count > 0 || hasQueuedWork || LiveAllocations.Any(alloc => alloc.IsMigrating);
 
-    private bool Finishes => JobType.Finishes(Job.Text("Type"));
+    private IEnumerable<RemoteAllocation> LiveAllocations => _work.Select(work => work.Alloc).Where(alloc => alloc.IsLive);
+
+    public void AddAllocation(JsonObject stub, SeedRecordFactory records)
+    {
+        var alloc = new RemoteAllocation(stub);
+        if (alloc.IsLive || CanHoldPlace(alloc))
+        {
+            _work.Add(new Work(alloc, records.Create(alloc.Reduce(stub), ModelJson.Default.Allocation)));
+        }
+    }
+
+    public void AddEvaluation(JsonObject eval)
+    {
+        if (eval.Text("Status") == EvalStatus.Pending)
+        {
+            _pendingEvals.Add(eval.Text("ID"));
+        }
+    }
+
+    public void AddDeployment(JsonObject deployment)
+    {
+        var index = deployment.Number("CreateIndex");
+        if (IsOfThisVersion(index, deployment.Number("JobVersion")) && index > _lastDeployment.CreateIndex)
+        {
+            _lastDeployment = (index, deployment.Text("Status"));
+        }
+    }
+
+    /// <summary>Gets the job for the seed. A dead service must stay dead, even if its failed allocations have been collected.</summary>
+    public SeedRecord Describe(bool withAllocations) =>
+        withAllocations && (IsWaiting || _isDead) ? record.With(SeedJobs.Evaluate, IsWaiting) : record;
 
     /// <summary>Gets the allocations for the seed.</summary>
     /// <param name="nodes">The IDs of the seed's nodes.</param>
-    public IEnumerable<JsonObject> DescribeAllocations(IReadOnlySet<string> nodes) => Job.Items("TaskGroups")
-        .SelectMany(AllocationsOf)
-        .Where(alloc => nodes.Contains(alloc.Text("NodeID")) || (HasEnded(alloc) && alloc.Text("NodeName").Length > 0))
-        .Select(Describe);
+    public IEnumerable<SeedRecord> DescribeAllocations(IReadOnlySet<string> nodes) =>
+        from work in _groups.SelectMany(WorkOf)
+        let alloc = work.Alloc
+        where nodes.Contains(alloc.NodeID) || (alloc.HasEnded && alloc.HasNodeName)
+        let awaitsReschedule = alloc.HasFailed && _pendingEvals.Contains(alloc.FollowupEvalID)
+        select awaitsReschedule ? work.Record.With("FollowupEvalID", alloc.FollowupEvalID) : work.Record;
 
-    private static bool HasEnded(JsonObject alloc) =>
-        alloc.Text("ClientStatus") is AllocClientStatus.Complete or AllocClientStatus.Failed or AllocClientStatus.Lost;
-
-    private static bool IsWanted(JsonObject alloc) => alloc.Text("DesiredStatus") == AllocDesiredStatus.Run;
-
-    // Unknown allocations are included, because their clients can come back.
-    private static bool IsLive(JsonObject alloc) => IsWanted(alloc) && !HasEnded(alloc);
-
-    private static bool HasFailed(JsonObject alloc) => IsWanted(alloc) && alloc.Text("ClientStatus") == AllocClientStatus.Failed;
+    private static GroupVolume VolumeOf(JsonNode volume) => new()
+    {
+        Type = volume.Text("Type"),
+        Source = volume.Text("Source"),
+        Sticky = volume.IsTrue("Sticky"),
+        AccessMode = volume.Text("AccessMode"),
+        PerAlloc = volume.IsTrue("PerAlloc"),
+    };
 
     // A purged job with the same ID can have left records behind.
-    private bool IsOfThisJob(JsonObject record) => record.Number("CreateIndex") >= Job.Number("CreateIndex");
+    private bool IsOfThisJob(long createIndex) => createIndex >= _createIndex;
 
-    private bool IsOfThisVersion(JsonObject record) => IsOfThisJob(record) && record.Number("JobVersion") == Job.Number("Version");
+    private bool IsOfThisVersion(long createIndex, long version) => IsOfThisJob(createIndex) && version == _version;
 
-    /// <summary>Gets the live allocations, and the others that still hold a place, which the copy would otherwise fill.</summary>
-    private IEnumerable<JsonObject> AllocationsOf(JsonNode group)
+    /// <summary>Gets whether an allocation that is not live can still hold a place, which the copy would otherwise fill.</summary>
+    private bool CanHoldPlace(RemoteAllocation alloc) => IsOfThisJob(alloc.CreateIndex) && !alloc.IsReplaced && _type switch
     {
-        var all = Allocs.Where(alloc => alloc.Text("TaskGroup") == group.Text("Name")).ToList();
-        var live = all.FindAll(IsLive);
-        var unreplaced = all.Where(alloc => !IsLive(alloc) && IsOfThisJob(alloc) && alloc.Text("NextAllocation").Length == 0);
-        return live.Concat(Job.Text("Type") switch
-        {
-            JobType.Batch => unreplaced.Where(IsOfThisVersion),
-            JobType.Sysbatch => unreplaced,
-            JobType.System => unreplaced.Where(IsWanted).Where(IsOfThisVersion),
-            _ => unreplaced
-                .Where(HasFailed)
-                .OrderByDescending(alloc => alloc.Number("CreateIndex"))
-                .Take(int.CreateSaturating(group.Number("Count") - live.Count)),
-        });
+        JobType.Batch => alloc.JobVersion == _version,
+        JobType.Sysbatch => true,
+        JobType.System => alloc.IsWanted && alloc.JobVersion == _version,
+        _ => alloc.HasFailed,
+    };
+
+    /// <summary>Gets the live allocations, and the others that hold a place. A service has only as many places as its count.</summary>
+    private IEnumerable<Work> WorkOf(Group group)
+    {
+        var all = _work.FindAll(work => work.Alloc.TaskGroup == group.Name);
+        var live = all.FindAll(work => work.Alloc.IsLive);
+        var others = all.Where(work => !work.Alloc.IsLive);
+        return live.Concat(_type is JobType.Batch or JobType.Sysbatch or JobType.System
+            ? others
+            : others.OrderByDescending(work => work.Alloc.CreateIndex).Take(int.CreateSaturating(group.Count - live.Count)));
     }
 
-    private JsonObject Describe(JsonObject alloc)
-    {
-        var own = alloc.Only(AllocMembers);
-        if (alloc["DeploymentStatus"]?["Healthy"] is { } healthy)
-        {
-            own["DeploymentStatus"] = new JsonObject { ["Healthy"] = healthy.DeepClone() };
-        }
+    private sealed record Group(string Name, long Count);
 
-        if (!HasFailed(alloc))
-        {
-            return own;
-        }
-
-        if (PendingEvals.Contains(alloc.Text("FollowupEvalID")))
-        {
-            own["FollowupEvalID"] = alloc.Text("FollowupEvalID");
-        }
-
-        // The time of the failure decides whether an attempt is left. The task states stay out, because their events can have secrets.
-        if (alloc.Items("TaskStates").Select(task => task.Time("FinishedAt")).DefaultIfEmpty().Max() is { IsZero: false } end)
-        {
-            own["ModifyTime"] = end.ToUnixNanoseconds();
-        }
-
-        return own;
-    }
+    private sealed record Work(RemoteAllocation Alloc, SeedRecord Record);
 }

@@ -8,6 +8,9 @@ namespace NomadNodes.Cli.Export;
 /// <summary>Reads the members of a cluster's responses. Versions of Nomad differ, so a missing member has its empty value.</summary>
 internal static class RemoteRecords
 {
+    /// <summary>Gets the members that a server adds to each record.</summary>
+    public static IReadOnlyList<string> Bookkeeping { get; } = ["CreateIndex", "ModifyIndex", "Hash"];
+
     public static string Text(this JsonNode? record, string member) =>
         record.Find(member) is JsonValue value && value.TryGetValue<string>(out var text) ? text : "";
 
@@ -35,10 +38,11 @@ internal static class RemoteRecords
         null => true,
         JsonObject members => members.All(member => member.Value.IsEmpty()),
         JsonArray list => list.Count == 0,
-        _ => value.ToJsonString() is "\"\"" or "0" or "false",
+        JsonValue scalar when scalar.TryGetValue<string>(out var text) => text.Length == 0,
+        _ => value.ToJsonString() is "0" or "false",
     };
 
-    public static JsonObject Without(this JsonObject record, string[] members) =>
+    public static JsonObject Without(this JsonObject record, IReadOnlyList<string> members) =>
         Copy(record.Where(member => !members.Contains(member.Key)));
 
     /// <summary>Copies those of the members that are not empty.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -9,27 +8,15 @@ namespace NomadNodes.Cli.Export;
 /// Reads a cluster and creates a seed. The seed contains what clients sent to the cluster, and with allocations also the work in
 /// progress. It does not contain the history, or the values that <see cref="JobSecrets"/> replaces.
 /// </summary>
-internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, TimeProvider time)
+/// <remarks>Each record is reduced when it arrives, so that the memory follows the size of the seed.</remarks>
+internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, TimeProvider time, IProgress<string> progress)
 {
     // This number keeps the server busy, but is far below its limit of connections from one address.
     private const int AtOnce = 8;
 
-    private static readonly string[] OfEveryRecord = ["CreateIndex", "ModifyIndex", "Hash"];
-
-    private static readonly string[] OfNodes =
-    [
-        "SecretID",
-        "ComputedClass",
-        "Drain",
-        "DrainStrategy",
-        "LastDrain",
-        "Events",
-        "StatusUpdatedAt",
-        "StatusDescription",
-        "LastMissedHeartbeatIndex",
-        "LastAllocUpdateIndex",
-        "IdentitySigningKeyID", "Resources", "Reserved", .. OfEveryRecord,
-    ];
+    // The description of this namespace in every cluster.
+    private const string DefaultNamespace = "default";
+    private const string DefaultNamespaceDescription = "Default shared namespace";
 
     private static readonly string[] OfJobs =
     [
@@ -40,128 +27,87 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         "SubmitTime",
         "JobModifyIndex",
         "DispatchIdempotencyToken",
-        "NomadTokenID", "VaultToken", "ConsulToken", "Payload", .. OfEveryRecord,
+        "NomadTokenID", "VaultToken", "ConsulToken", "Payload", .. RemoteRecords.Bookkeeping,
     ];
 
     private static readonly string[] OfJobsWithoutAllocations = ["Stable", "Dispatched", "ParentID", .. OfJobs];
 
-    // The description of this namespace in every cluster.
-    private const string DefaultNamespace = "default";
-    private const string DefaultNamespaceDescription = "Default shared namespace";
-
-    // A shorter duration in a seed causes a warning.
-    private const long ShortestDeadline = 1_000_000;
-
     private readonly JobSecrets _secrets = new(options.KeepValues);
+    private readonly SeedRecordFactory _records = new();
     private readonly ExportSummary _summary = new(cluster, options);
 
+    /// <returns>The seed, and a text that lists what was exported and what was not.</returns>
     /// <exception cref="ExportException">A required list cannot be read.</exception>
-    public async Task<ExportedSeed> ReadAsync()
+    public async Task<(ExportedSeed Seed, string Summary)> ReadAsync()
     {
-        var nodes = await ReadEachAsync(
-            await cluster.ReadListAsync("/v1/nodes"),
-            stub => $"/v1/node/{stub.Text("ID")}",
-            stub => $"node '{stub.Text("Name")}'");
-        await Parallel.ForEachAsync(
-            nodes.Where(node => node.Text("Status") == NodeStatus.Ready),
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnce },
-            async (node, _) => await AddMetadataLayersAsync(node));
-        var namespaces = options.NodesOnly ? [] : await cluster.ReadAllowedListAsync("/v1/namespaces", isInEveryVersion: false) ?? [];
+        var nodes = await ReadNodesAsync();
+        var namespaces = options.NodesOnly ? [] : await ReadOptionalListAsync("/v1/namespaces");
         string[] names = [.. namespaces.Select(ns => ns.Text("Name")).Append(DefaultNamespace).Distinct()];
         var jobs = options.NodesOnly ? [] : await ReadJobsAsync(names);
-        var seed = new JsonObject
-        {
-            ["NodePools"] = ListOf(await ReadNodePoolsAsync(nodes, jobs)),
+        progress.Report("Reading the node pools and settings");
+        List<SeedList> lists =
+        [
+            new("NodePools", "node pool", await ReadNodePoolsAsync(nodes, jobs)),
             // The nodes of a seed register in the order of the list, so they keep their order of age.
-            ["Nodes"] = ListOf(nodes.OrderBy(node => node.Number("CreateIndex")).Select(DescribeNode)),
-        };
+            new("Nodes", "node", [.. nodes.OrderBy(node => node.CreateIndex).Select(node => node.Record)]),
+        ];
         if (!options.NodesOnly)
         {
-            seed["Namespaces"] = ListOf(namespaces.Where(IsChanged).Select(ns => ns.Without(OfEveryRecord)));
+            lists.Add(new("Namespaces", "namespace", [.. namespaces.Where(IsChanged).Select(DescribeNamespace)]));
             if (options.Allocations)
             {
-                var ids = nodes.Select(node => node.Text("ID")).ToHashSet();
-                seed["Allocs"] = ListOf(jobs.SelectMany(job => job.DescribeAllocations(ids)));
+                var ids = nodes.Select(node => node.ID).ToHashSet();
+                lists.Add(new("Allocs", "allocation", [.. jobs.SelectMany(job => job.DescribeAllocations(ids))]));
             }
 
-            seed["Jobs"] = ListOf(jobs.Select(DescribeJob));
-            await AddSchedulerAsync(seed);
+            lists.Add(new("Jobs", "job", [.. jobs.Select(job => job.Describe(options.Allocations))]));
         }
 
-        RemoveUnsupportedMembers(seed);
-        return new ExportedSeed(seed, await _summary.DescribeAsync(seed, jobs, _secrets.Redacted));
+        var seed = new ExportedSeed(lists, options.NodesOnly ? null : await ReadSchedulerAsync());
+        _summary.RedactedValues = _secrets.Redacted;
+        _summary.UnsupportedMembers = _records.UnsupportedMembers;
+        return (seed, await _summary.DescribeAsync(seed, nodes, jobs));
     }
 
     private static bool IsChanged(JsonObject ns) => ns.Text("Name") != DefaultNamespace
         || ns.Text("Description") != DefaultNamespaceDescription
-        || !ns.Without(["Name", "Description", .. OfEveryRecord]).IsEmpty();
+        || !ns.Without(["Name", "Description", .. RemoteRecords.Bookkeeping]).IsEmpty();
 
-    private static JsonArray ListOf(IEnumerable<JsonNode> records) => new([.. records]);
+    private SeedRecord DescribeNamespace(JsonObject ns) =>
+        _records.Create(ns.Without(RemoteRecords.Bookkeeping), ModelJson.Default.Namespace);
 
-    // Other versions and editions of Nomad have members that a server would warn about when it reads the seed.
-    private void RemoveUnsupportedMembers(JsonObject seed) =>
-        MemberCheck.RemoveUnknown(seed, ModelJson.Default.StateDocument, (name, value) =>
-        {
-            if (!value.IsEmpty())
-            {
-                _summary.UnsupportedMembers.Add(name);
-            }
-        });
-
-    private JsonObject DescribeNode(JsonObject node)
-    {
-        var own = node.Without(OfNodes);
-        if (options.Allocations && node["DrainStrategy"] is JsonObject drain)
-        {
-            // Without its times, the drain begins when the seed is loaded, whatever the clock of the copy shows.
-            own["DrainStrategy"] = new JsonObject
-            {
-                ["Deadline"] = RemainingDeadline(drain),
-                ["IgnoreSystemJobs"] = drain.IsTrue("IgnoreSystemJobs"),
-            };
-        }
-
-        return own;
-    }
-
-    /// <summary>Nomad: 0 means no deadline, and a negative one forces the drain.</summary>
-    private long RemainingDeadline(JsonObject drain)
-    {
-        var deadline = drain.Number("Deadline");
-        if (deadline <= 0)
-        {
-            return deadline;
-        }
-
-        var left = drain.Time("ForceDeadline").ToDateTimeOffset() - time.GetUtcNow();
-        var nanoseconds = long.CreateSaturating((Int128)left.Ticks * TimeSpan.NanosecondsPerTick);
-        return nanoseconds > 0 ? Math.Max(nanoseconds, ShortestDeadline) : -1;
-    }
-
-    private JsonObject DescribeJob(RemoteJob remote)
-    {
-        var job = remote.Job.Without(options.Allocations ? OfJobs : OfJobsWithoutAllocations);
-        // A dead service must stay dead, even if its failed allocations have been collected.
-        if (options.Allocations && (remote.IsWaiting || remote.Job.Text("Status") == JobStatus.Dead))
-        {
-            job[SeedJobs.Evaluate] = remote.IsWaiting;
-        }
-
-        _secrets.Redact(job);
-        return job;
-    }
-
-    private async Task AddSchedulerAsync(JsonObject seed)
+    private async Task<SeedRecord?> ReadSchedulerAsync()
     {
         var (response, isAllowed) = await cluster.FindAsync("/v1/operator/scheduler/configuration");
-        if (response?["SchedulerConfig"] is JsonObject scheduler)
+        _summary.IsSchedulerForbidden = !isAllowed;
+        if (response?["SchedulerConfig"] is not JsonObject scheduler)
         {
-            seed[nameof(StateDocument.SchedulerConfiguration)] = scheduler.Without(OfEveryRecord);
+            return null;
         }
-        else if (!isAllowed)
+
+        _summary.IsSchedulerPaused = scheduler.IsTrue("PauseEvalBroker");
+        return _records.Create(scheduler.Without(RemoteRecords.Bookkeeping), ModelJson.Default.OperatorSchedulerConfiguration);
+    }
+
+    private async Task<IReadOnlyList<RemoteNode>> ReadNodesAsync()
+    {
+        progress.Report("Listing the nodes");
+        List<(string ID, string Name)> stubs = [];
+        await cluster.ReadListAsync("/v1/nodes", stub => stubs.Add((stub.Text("ID"), stub.Text("Name"))));
+        return await ReadEachAsync(stubs, "nodes", async stub =>
         {
-            _summary.IsSchedulerForbidden = true;
-        }
+            if (await FindAsync($"/v1/node/{stub.ID}", $"node '{stub.Name}'") is not { } node)
+            {
+                return null;
+            }
+
+            if (node.Text("Status") == NodeStatus.Ready)
+            {
+                await AddMetadataLayersAsync(node);
+            }
+
+            return new RemoteNode(node, keepsDrain: options.Allocations, time.GetUtcNow(), _records);
+        });
     }
 
     /// <summary>Adds which metadata was set at run time, and which static values it hides. Only the node's client knows that.</summary>
@@ -183,51 +129,63 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
     }
 
     /// <summary>Reads the node pools. Those that the token may not read are created from the names in the nodes and jobs.</summary>
-    private async Task<List<JsonObject>> ReadNodePoolsAsync(IReadOnlyList<JsonObject> nodes, IReadOnlyList<RemoteJob> jobs)
+    private async Task<List<SeedRecord>> ReadNodePoolsAsync(IReadOnlyList<RemoteNode> nodes, IReadOnlyList<RemoteJob> jobs)
     {
-        var listed = await cluster.ReadAllowedListAsync("/v1/node/pools", isInEveryVersion: false) ?? [];
-        var pools = listed
-            .Where(pool => pool.Text("Name") is not ("all" or "default"))
-            .Select(pool => pool.Without(OfEveryRecord))
-            .ToList();
-        var named = nodes.Concat(jobs.Select(remote => remote.Job)).Select(record => record.Text("NodePool"));
+        var listed = await ReadOptionalListAsync("/v1/node/pools");
+        var pools = listed.FindAll(pool => pool.Text("Name") is not ("all" or "default"));
+        var named = nodes.Select(node => node.NodePool).Concat(jobs.Select(job => job.NodePool));
         foreach (var name in named.Except(["", "all", "default", .. listed.Select(pool => pool.Text("Name"))]))
         {
             // The pool of a dead job can also have been deleted.
-            var (pool, isAllowed) = await cluster.FindAsync($"/v1/node/pool/{Uri.EscapeDataString(name)}");
-            pools.Add(pool?.Without(OfEveryRecord) ?? new JsonObject { ["Name"] = name });
-            if (!isAllowed)
-            {
-                _summary.Forbidden.Enqueue($"node pool '{name}'");
-            }
+            var pool = await FindAsync($"/v1/node/pool/{Uri.EscapeDataString(name)}", $"node pool '{name}'");
+            pools.Add(pool ?? new JsonObject { ["Name"] = name });
         }
 
-        return pools;
+        return pools.ConvertAll(pool => _records.Create(pool.Without(RemoteRecords.Bookkeeping), ModelJson.Default.NodePool));
     }
 
     private async Task<IReadOnlyList<RemoteJob>> ReadJobsAsync(string[] namespaces)
     {
-        var listed = await ReadOfNamespacesAsync(namespaces, "jobs", "");
-        var kept = listed.Where(IsKept).ToList();
-        _summary.OmittedJobs = listed.Count - kept.Count;
-        var jobs = await ReadEachAsync(
-            kept,
-            stub => $"/v1/job/{Uri.EscapeDataString(stub.Text("ID"))}?namespace={Uri.EscapeDataString(stub.Text("Namespace"))}",
-            stub => $"job '{stub.Text("ID")}' of the namespace '{stub.Text("Namespace")}'");
+        List<(JobKey Key, bool HasQueuedWork)> stubs = [];
+        await ReadOfNamespacesAsync(namespaces, "jobs", "", stub =>
+        {
+            if (IsKept(stub))
+            {
+                stubs.Add((stub.JobKeyIn("ID"), stub["JobSummary"].Items("Summary").Any(group => group.Number("Queued") > 0)));
+            }
+            else
+            {
+                _summary.OmittedJobs++;
+            }
+        });
+        var jobs = await ReadEachAsync(stubs, "jobs", stub => ReadJobAsync(stub.Key, stub.HasQueuedWork));
 
         // A token that may read a job may also read its evaluations and deployments.
-        string[] readable = [.. namespaces.Intersect(jobs.Select(job => job.Text("Namespace")))];
-        var stubs = kept.ToLookup(stub => stub.JobKeyIn("ID"));
-        var allocs = await ReadByJobAsync(options.Allocations ? namespaces : [], "allocations", "&resources=true");
-        var evals = await ReadByJobAsync(options.Allocations ? readable : [], "evaluations", "&status=pending");
-        var deployments = await ReadByJobAsync(readable, "deployments", "");
-        return
-        [
-            .. from job in jobs
-               let key = job.JobKeyIn("ID")
-               let pending = evals[key].Where(eval => eval.Text("Status") == EvalStatus.Pending).Select(eval => eval.Text("ID"))
-               select new RemoteJob(job, stubs[key].FirstOrDefault(), [.. allocs[key]], pending.ToHashSet(), [.. deployments[key]]),
-        ];
+        string[] readable = [.. namespaces.Intersect(jobs.Select(job => job.Key.Namespace))];
+        var byKey = jobs.DistinctBy(job => job.Key).ToDictionary(job => job.Key);
+        if (options.Allocations)
+        {
+            await ReadOfNamespacesAsync(namespaces, "allocations", "&resources=true", stub => JobOf(stub)?.AddAllocation(stub, _records));
+            await ReadOfNamespacesAsync(readable, "evaluations", "&status=pending", eval => JobOf(eval)?.AddEvaluation(eval));
+        }
+
+        await ReadOfNamespacesAsync(readable, "deployments", "", deployment => JobOf(deployment)?.AddDeployment(deployment));
+        return jobs;
+
+        RemoteJob? JobOf(JsonObject record) => byKey.GetValueOrDefault(record.JobKeyIn("JobID"));
+    }
+
+    private async Task<RemoteJob?> ReadJobAsync(JobKey key, bool hasQueuedWork)
+    {
+        var path = $"/v1/job/{Uri.EscapeDataString(key.ID)}?namespace={Uri.EscapeDataString(key.Namespace)}";
+        if (await FindAsync(path, $"job '{key.ID}' of the namespace '{key.Namespace}'") is not { } job)
+        {
+            return null;
+        }
+
+        var own = job.Without(options.Allocations ? OfJobs : OfJobsWithoutAllocations);
+        _secrets.Redact(own);
+        return new RemoteJob(job, _records.Create(own, ModelJson.Default.Job), hasQueuedWork);
     }
 
     /// <summary>
@@ -239,53 +197,61 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         && !(stub.Text("Status") == JobStatus.Dead && JobType.Finishes(stub.Text("Type")))
         && (options.Allocations || stub.Text("ParentID").Length == 0);
 
-    private async Task<ILookup<JobKey, JsonObject>> ReadByJobAsync(string[] namespaces, string list, string query) =>
-        (await ReadOfNamespacesAsync(namespaces, list, query)).ToLookup(record => record.JobKeyIn("JobID"));
+    /// <summary>Reads a short list that is empty if the version lacks it, or if the token may not read it.</summary>
+    private async Task<List<JsonObject>> ReadOptionalListAsync(string path)
+    {
+        List<JsonObject> records = [];
+        await cluster.TryReadListAsync(path, records.Add, isInEveryVersion: false);
+        return records;
+    }
 
     /// <summary>
     /// Reads a list for each namespace separately, because a list of all namespaces silently leaves out those that the token may not read.
     /// </summary>
-    private async Task<IReadOnlyList<JsonObject>> ReadOfNamespacesAsync(string[] namespaces, string list, string query)
+    private async Task ReadOfNamespacesAsync(string[] namespaces, string list, string query, Action<JsonObject> add)
     {
-        var records = new List<JsonObject>();
+        var count = 0;
+        progress.Report($"Listing the {list}");
         foreach (var name in namespaces)
         {
-            if (await cluster.ReadAllowedListAsync($"/v1/{list}?namespace={Uri.EscapeDataString(name)}{query}") is { } own)
+            var isAllowed = await cluster.TryReadListAsync($"/v1/{list}?namespace={Uri.EscapeDataString(name)}{query}", record =>
             {
                 // Servers without namespaces do not name any.
-                foreach (var record in own)
-                {
-                    record["Namespace"] ??= name;
-                    records.Add(record);
-                }
-            }
-            else
+                record["Namespace"] ??= name;
+                add(record);
+                progress.Report($"Listing the {list}: {++count}");
+            });
+            if (!isAllowed)
             {
                 _summary.Forbidden.Enqueue($"{list} of the namespace '{name}'");
             }
         }
-
-        return records;
     }
 
-    /// <summary>Reads the objects in the order of the stubs. Objects that no longer exist are left out.</summary>
-    private async Task<IReadOnlyList<JsonObject>> ReadEachAsync(
-        IReadOnlyList<JsonObject> stubs, Func<JsonObject, string> pathOf, Func<JsonObject, string> nameOf)
+    /// <summary>Reads an object. It is null if it no longer exists, or if the token may not read it.</summary>
+    /// <param name="name">What the summary calls the object.</param>
+    private async Task<JsonObject?> FindAsync(string path, string name)
     {
-        var read = new JsonObject?[stubs.Count];
+        var (record, isAllowed) = await cluster.FindAsync(path);
+        if (!isAllowed)
+        {
+            _summary.Forbidden.Enqueue(name);
+        }
+
+        return record;
+    }
+
+    /// <summary>Reads the objects in the order of their stubs, and leaves out those that are null.</summary>
+    private async Task<IReadOnlyList<T>> ReadEachAsync<TStub, T>(List<TStub> stubs, string list, Func<TStub, Task<T?>> read)
+        where T : class
+    {
+        var objects = new T?[stubs.Count];
+        var done = 0;
         await Parallel.ForAsync(0, stubs.Count, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (i, _) =>
         {
-            (read[i], var isAllowed) = await cluster.FindAsync(pathOf(stubs[i]));
-            if (!isAllowed)
-            {
-                _summary.Forbidden.Enqueue(nameOf(stubs[i]));
-            }
+            objects[i] = await read(stubs[i]);
+            progress.Report($"Reading the {list}: {Interlocked.Increment(ref done)} of {stubs.Count}");
         });
-        return [.. read.OfType<JsonObject>()];
+        return [.. objects.OfType<T>()];
     }
 }
-
-/// <summary>The result of an export.</summary>
-/// <param name="Document">The seed.</param>
-/// <param name="Summary">A text that lists what was exported and what was not.</param>
-internal sealed record ExportedSeed(JsonObject Document, string Summary);

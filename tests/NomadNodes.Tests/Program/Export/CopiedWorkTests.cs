@@ -168,11 +168,12 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         var now = (await ReadAsync("/_emulator/clock", "Now")).GetDateTimeOffset();
 
         var (plain, _) = await ExportAsync(_server);
-        var (seed, _) = await ExportAsync(_server, now.AddMinutes(passed), "--allocations");
+        var (seed, summary) = await ExportAsync(_server, now.AddMinutes(passed), "--allocations");
         await LoadAsync(_server, seed);
 
         var drain = await ReadAsync($"/v1/node/{NodeId}", "DrainStrategy");
         Assert.Equal((deadline, true), (drain.GetProperty("Deadline").GetInt64(), drain.GetProperty("IgnoreSystemJobs").GetBoolean()));
+        Assert.Equal(deadline < 0, summary.Contains("so they will be forced in the copy: 'a'.", StringComparison.Ordinal));
         Assert.DoesNotContain("LastDrain", seed);
         Assert.DoesNotContain("DrainStrategy", plain);
     }

@@ -164,6 +164,9 @@ public sealed class ExportHabitsTests : ServerTest
 
     [Theory]
     [InlineData("\"Status\": 200, \"Text\": \"<html>\"", "the address of a Nomad server?")]
+    [InlineData("\"Status\": 200, \"Text\": \"{}\"", "the address of a Nomad server?")]
+    [InlineData("\"Status\": 200, \"Text\": \"null\"", "the address of a Nomad server?")]
+    [InlineData("\"Status\": 200, \"Text\": \"[{}, {\"", "the address of a Nomad server?")]
     [InlineData("\"Status\": 307, \"Headers\": {\"Location\": \"ftp://127.0.0.1:1\"}", "neither HTTP nor HTTPS.")]
     public async Task ResponseOfAnotherProgram_IsAnError(string fault, string end)
     {
