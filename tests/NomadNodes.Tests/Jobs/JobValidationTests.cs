@@ -95,7 +95,7 @@ public sealed class JobValidationTests
         },
         {
             "\"Networks\":[{\"DynamicPorts\":[{\"Label\":\"http\"}]}]",
-            "\"Services\":[{\"PortLabel\":\"http\"},{\"Name\":\"x-${NOMAD_ALLOC_INDEX}\",\"PortLabel\":\"8080\"}]",
+            "\"Services\":[{\"PortLabel\":\"http\"},{\"Name\":\"x-${NOMAD_ALLOC_INDEX}\",\"PortLabel\":\"http\"}]",
             ""
         },
         { "", "\"Templates\":[{\"EmbeddedTmpl\":\"x\",\"DestPath\":\"../alloc/data/a\"}]", "" },

@@ -16,8 +16,19 @@ internal static class JobAdmission
     private static TaskGroup Admit(TaskGroup group, Job job)
     {
         var admitted = ExposedChecks.AddTo(ConnectTasks.AddTo(group, job));
-        return admitted with { Constraints = ImpliedConstraints.AddTo(admitted), Tasks = admitted.Tasks?.Select(Admit).ToList() };
+        return admitted with
+        {
+            Constraints = ImpliedConstraints.AddTo(admitted),
+            Services = admitted.Services?.Select(AdmitOfGroup).ToList(),
+            Tasks = admitted.Tasks?.Select(Admit).ToList(),
+        };
     }
+
+    /// <summary>Nomad: a check that names no task belongs to the task of its service.</summary>
+    private static Service AdmitOfGroup(Service service) => service with
+    {
+        Checks = service.Checks?.Select(check => check.TaskName.Length > 0 ? check : check with { TaskName = service.TaskName }).ToList(),
+    };
 
     /// <summary>Nomad: the checks of a task belong to it even if they name another task. For a service, that is an error.</summary>
     private static JobTask Admit(JobTask task) => task.Services is null ? task : task with

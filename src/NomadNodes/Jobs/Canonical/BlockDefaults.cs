@@ -20,6 +20,9 @@ internal sealed class BlockDefaults(params (string Name, object? Default)[] memb
     public AnyValue? Of(Dictionary<string, object?>? sent) =>
         OpaqueValues.OfTyped(sent) is { } block ? new AnyValue(Fill(block.Value)) : null;
 
+    /// <summary>Converts a block whose presence matters. If it was sent without members, it gets its defaults.</summary>
+    public AnyValue? OfEvenIfEmpty(Dictionary<string, object?>? sent) => sent is { Count: 0 } ? new AnyValue(FillBlock([])) : Of(sent);
+
     private object? Fill(object? sent) => sent switch
     {
         null when IsImplied => FillBlock([]),

@@ -88,16 +88,24 @@ internal static class ServiceCanonical
     /// <summary>Nomad: what the check sets takes precedence over the block of its service.</summary>
     private static AnyValue? RestartOf(Dictionary<string, object?>? ofService, Dictionary<string, object?>? ofCheck)
     {
-        var merged = new Dictionary<string, object?>(StringComparer.OrdinalIgnoreCase);
-        foreach (var (name, value) in (ofService ?? []).Concat(ofCheck ?? []))
+        if ((ofService ?? ofCheck) is not { } defaults)
         {
-            // Tools write a limit that is not set as 0, and a grace period that is not set as null.
-            var isSet = name.Equals("Grace", StringComparison.OrdinalIgnoreCase) ? value is not null : value is not (null or false or 0.0);
-            merged[name] = isSet ? value : merged.GetValueOrDefault(name);
+            return null;
         }
 
-        return Restart.Of(merged);
+        var merged = new Dictionary<string, object?>(StringComparer.OrdinalIgnoreCase);
+        foreach (var (name, value) in defaults.Concat((ofCheck ?? []).Where(IsSet)))
+        {
+            merged[name] = value;
+        }
+
+        return Restart.OfEvenIfEmpty(merged);
     }
+
+    // Tools write a limit that is not set as 0, and a grace period that is not set as null.
+    private static bool IsSet(KeyValuePair<string, object?> member) => member.Key.Equals("Grace", StringComparison.OrdinalIgnoreCase)
+        ? member.Value is not null
+        : member.Value is not (null or false or <= 0.0);
 
     private static string Text(string text, string otherwise) => text.Length > 0 ? text : otherwise;
 }

@@ -12,9 +12,9 @@ internal static class TemplateCanonical
         SourcePath = sent.SourcePath,
         DestPath = sent.DestPath,
         EmbeddedTmpl = sent.EmbeddedTmpl,
-        ChangeMode = Text(sent.ChangeMode, "restart"),
+        ChangeMode = sent.ChangeMode ?? "restart",
         // Nomad: signals are stored in capitals.
-        ChangeSignal = sent.ChangeSignal.ToUpperInvariant(),
+        ChangeSignal = sent.ChangeSignal?.ToUpperInvariant() ?? (sent.ChangeMode == "signal" ? "SIGHUP" : ""),
         ChangeScript = sent.ChangeScript is not { } script ? null : new()
         {
             Command = script.Command,

@@ -14,14 +14,16 @@ internal static class VolumeCanonical
             .OrderBy(volume => volume.Key, StringComparer.Ordinal)
             .ToDictionary(volume => volume.Key, volume => Of(volume.Value!), StringComparer.Ordinal);
 
-    public static IReadOnlyList<VolumeMount>? Mounts(List<VolumeMountRequest?>? sent) => RequestList.Convert(sent, mount => new VolumeMount
-    {
-        Volume = mount.Volume,
-        Destination = mount.Destination,
-        ReadOnly = mount.ReadOnly,
-        PropagationMode = mount.PropagationMode.Length > 0 ? mount.PropagationMode : "private",
-        SELinuxLabel = mount.SELinuxLabel,
-    });
+    /// <summary>Nomad: a mount without a volume is left out, but an empty name is a validation error.</summary>
+    public static IReadOnlyList<VolumeMount>? Mounts(List<VolumeMountRequest?>? sent) =>
+        RequestList.Convert(sent?.FindAll(mount => mount?.Volume is not null), mount => new VolumeMount
+        {
+            Volume = mount.Volume!,
+            Destination = mount.Destination,
+            ReadOnly = mount.ReadOnly,
+            PropagationMode = mount.PropagationMode.Length > 0 ? mount.PropagationMode : "private",
+            SELinuxLabel = mount.SELinuxLabel,
+        });
 
     public static TaskCSIPluginConfig? Plugin(TaskCSIPluginConfigRequest? sent)
     {
@@ -49,7 +51,7 @@ internal static class VolumeCanonical
         Sticky = sent.Sticky,
         AccessMode = sent.AccessMode,
         AttachmentMode = sent.AttachmentMode,
-        MountOptions = MountOptions.Of(sent.MountOptions),
+        MountOptions = MountOptions.OfEvenIfEmpty(sent.MountOptions),
         PerAlloc = sent.PerAlloc,
     };
 }

@@ -6,6 +6,8 @@ namespace NomadNodes.Jobs;
 /// <summary>What is wrong with a canonical job, in Nomad's order. Nothing stops early.</summary>
 internal static class JobValidation
 {
+    public const string OnlyDispatched = "job can't be submitted with a payload, only dispatched";
+
     private const long LowestPriority = 1;
 
     /// <param name="job">Canonical.</param>
@@ -75,7 +77,7 @@ internal static class JobValidation
             errors.AddIf(tasks.Exists(task => task.Resources?.NUMA is not null), "numa scheduling requires Nomad Enterprise");
         }
 
-        errors.AddIf(job.Payload is { Length: > 0 }, "job can't be submitted with a payload, only dispatched");
+        errors.AddIf(job.Payload is { Length: > 0 }, OnlyDispatched);
         var limits = capabilities.Limits;
         errors.AddIf(
             job.Priority < LowestPriority || job.Priority > limits.MaxPriority,

@@ -40,7 +40,7 @@ internal static class PolicyValidation
         }
 
         // Nothing is rescheduled, so nothing else counts.
-        if (policy is { Attempts: 0, Unlimited: false })
+        if (policy is { Attempts: <= 0, Unlimited: false })
         {
             return;
         }
@@ -107,7 +107,14 @@ internal static class PolicyValidation
         }
 
         errors.AddIf(migrate.MaxParallel < 0, $"MaxParallel must be >= 0 but found {migrate.MaxParallel}");
-        errors.AddIf(migrate.HealthCheck is not ("checks" or "task_states"), $"Invalid HealthCheck: {GoText.Quote(migrate.HealthCheck)}");
+        errors.AddIf(migrate is { HealthCheck: "", MaxParallel: > 0 }, "Missing HealthCheck");
+        errors.AddIf(
+            migrate.HealthCheck is not ("" or "checks" or "task_states"), $"Invalid HealthCheck: {GoText.Quote(migrate.HealthCheck)}");
+        errors.AddIf(migrate.MinHealthyTime < 0, $"MinHealthyTime is {GoDuration.Format(migrate.MinHealthyTime)} and must be >= 0");
+        errors.AddIf(migrate.HealthyDeadline < 0, $"HealthyDeadline is {GoDuration.Format(migrate.HealthyDeadline)} and must be >= 0");
+
+        // Nomad: despite the text, they can be equal.
+        errors.AddIf(migrate.MinHealthyTime > migrate.HealthyDeadline, "MinHealthyTime must be less than HealthyDeadline");
     }
 
     private static void AddDelays(ValidationErrors errors, ReschedulePolicy policy)

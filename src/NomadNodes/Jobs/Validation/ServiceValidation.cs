@@ -4,36 +4,27 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
 
-/// <summary>The services of a group and of its tasks, with their checks.</summary>
+/// <summary>Validates one service, and the services of a group together.</summary>
 internal static partial class ServiceValidation
 {
-    private const long LeastTime = GoDuration.Second;
-
     /// <summary>The services of the group, and what those of its tasks must not share with them.</summary>
     public static ValidationErrors Validate(TaskGroup group)
     {
         var errors = new ValidationErrors();
         var services = group.Services ?? [];
-        for (var i = 0; i < services.Count; i++)
-        {
-            errors.AddFrame($"Service[{i}] {services[i].Name} validation failed", Validate(services[i]));
-        }
-
         var tasks = group.Tasks ?? [];
-        foreach (var check in services
-            .SelectMany(service => service.Checks ?? [])
-            .Where(check => check.TaskName.Length > 0 && tasks.All(task => task.Name != check.TaskName)))
-        {
-            errors.Add($"Check {check.Name} invalid: refers to non-existent task {check.TaskName}");
-        }
-
         foreach (var task in tasks)
         {
-            foreach (var service in (task.Services ?? []).Where(service => service.TaskName.Length > 0 && service.TaskName != task.Name))
+            AddOtherOwners(errors, task);
+        }
+
+        for (var i = 0; i < services.Count; i++)
+        {
+            var inner = Validate(services[i]);
+            errors.AddFrame($"Service[{i}] {services[i].Name} validation failed", inner);
+            if (inner.Count == 0)
             {
-                errors.Add(
-                    $"Service {service.Name} is invalid: may only specify task the service belongs to, "
-                        + $"got {GoText.Quote(service.TaskName)}");
+                AddGroupRules(errors, services[i], tasks);
             }
         }
 
@@ -52,85 +43,86 @@ internal static partial class ServiceValidation
         return errors;
     }
 
-    /// <summary>The services of a task. Nomad: unlike those of a group, they can only use ports that exist.</summary>
-    public static ValidationErrors Validate(JobTask task, TaskGroup group)
+    /// <summary>Returns an error for each script check of the group that has no task to run in.</summary>
+    public static ValidationErrors ValidateScripts(TaskGroup group)
     {
         var errors = new ValidationErrors();
-        var services = task.Services ?? [];
-        for (var i = 0; i < services.Count; i++)
+        foreach (var service in group.Services ?? [])
         {
-            errors.AddFrame($"Service[{i}] {services[i].Name} validation failed", Validate(services[i]));
-            errors.AddIf(
-                services.Take(i).Any(other => (other.Name, other.PortLabel) == (services[i].Name, services[i].PortLabel)),
-                $"service {GoText.Quote(services[i].Name)} is duplicate");
-        }
-
-        var labels = (group.Networks ?? []).Concat(task.Resources?.Networks ?? [])
-            .SelectMany(network => (network.ReservedPorts ?? []).Concat(network.DynamicPorts ?? []))
-            .Select(port => port.Label)
-            .ToHashSet(StringComparer.Ordinal);
-        foreach (var missing in services
-            .Where(service => IsLabel(service.PortLabel) && !labels.Contains(service.PortLabel))
-            .GroupBy(service => service.PortLabel))
-        {
-            errors.Add(
-                $"port label {GoText.Quote(missing.Key)} referenced by services "
-                    + $"{string.Join(", ", missing.Select(service => service.Name))} does not exist");
+            foreach (var check in service.Checks ?? [])
+            {
+                errors.AddIf(
+                    check is { Type: "script", TaskName: "" },
+                    $"Service [{group.Name}]->{service.Name} or Check {check.Name} must specify task parameter");
+            }
         }
 
         return errors;
     }
 
-    private static ValidationErrors Validate(Service service)
+    /// <summary>The rules that are the same in a group and in a task.</summary>
+    public static ValidationErrors Validate(Service service)
     {
         var errors = new ValidationErrors();
         errors.AddIf(
             !ValidName().IsMatch(Variables().Replace(service.Name, "x")),
             "Service name must be valid per RFC 1123 and can contain only alphanumeric characters or dashes and must be no longer than 63 "
                 + $"characters: {GoText.Quote(service.Name)}");
+        var hasFixedMode = service.AddressMode is "host" or "driver" or "alloc" or "alloc_ipv6";
         errors.AddIf(
-            service.Provider is not (Service.Consul or Service.Nomad),
-            $"Service provider must be \"consul\", or \"nomad\"; not {GoText.Quote(service.Provider)}");
-        errors.AddIf(
-            service.AddressMode is not ("auto" or "host" or "driver" or "alloc" or "alloc_ipv6"),
+            !hasFixedMode && service.AddressMode != "auto",
             $"Service address_mode must be \"auto\", \"host\", or \"driver\"; not {GoText.Quote(service.AddressMode)}");
-        foreach (var check in service.Checks ?? [])
+        errors.AddIf(hasFixedMode && service.Address.Length > 0, "Service address_mode must be \"auto\" if address is set");
+        errors.AddIf(
+            !CheckValidation.IsOnUpdate(service.OnUpdate),
+            $"Service on_update must be {CheckValidation.OnUpdateWords}; not {GoText.Quote(service.OnUpdate)}");
+        if (service.Provider is not (Service.Consul or Service.Nomad))
         {
-            var isOfNomad = service.Provider == Service.Nomad;
-            if (CheckError(check, isOfNomad) is { } error)
-            {
-                errors.Add(isOfNomad ? error : $"Check {check.Name} invalid: {error}");
-            }
-            else if (check.Type != "script" && check.PortLabel.Length == 0 && service.PortLabel.Length == 0)
-            {
-                errors.Add(
-                    $"Check {check.Name} invalid: check requires a port but neither check nor service "
-                        + $"{GoText.Quote(service.Name)} have a port");
-            }
+            errors.Add($"Service provider must be \"consul\", or \"nomad\"; not {GoText.Quote(service.Provider)}");
+            return errors;
         }
 
+        errors.AddRange((service.Checks ?? []).Select(check => CheckValidation.ErrorOf(check, service)).OfType<string>());
+        var isKnownKind = service.Kind is "" or "api-gateway" or "ingress-gateway" or "mesh-gateway" or "terminating-gateway";
+        errors.AddIf(
+            service.Provider == Service.Consul && !isKnownKind, $"Service {service.Name} kind must be one of consul service kind or empty");
+        errors.AddIf(
+            service.Provider == Service.Nomad && service.Connect is not null, "Service with provider nomad cannot include Connect blocks");
         return errors;
     }
 
-    /// <summary>The first thing that is wrong. Nomad: its own services have fewer types of checks.</summary>
-    private static string? CheckError(ServiceCheck check, bool isOfNomad) => check switch
+    /// <summary>Nomad: the ports of a group's service are not looked up, and its task only if a check uses it.</summary>
+    private static void AddGroupRules(ValidationErrors errors, Service service, IReadOnlyList<JobTask> tasks)
     {
-        _ when isOfNomad && check.Type is not ("tcp" or "http") =>
-            $"invalid check type ({GoText.Quote(check.Type)}), must be one of tcp, http",
-        _ when check.Type is not ("grpc" or "tcp" or "http" or "script") =>
-            $"invalid check type ({GoText.Quote(check.Type)}), must be one of grpc, tcp, http, script",
-        { Type: "http", Path: "" } => "http type must have http path",
-        { Interval: 0 } => $"missing required value interval. Interval cannot be less than {GoDuration.Format(LeastTime)}",
-        { Interval: < LeastTime } => $"interval ({GoDuration.Format(check.Interval)}) cannot be lower than {GoDuration.Format(LeastTime)}",
-        { Timeout: 0 } => $"missing required value timeout. Timeout cannot be less than {GoDuration.Format(LeastTime)}",
-        { Timeout: < LeastTime } => $"timeout ({GoDuration.Format(check.Timeout)}) cannot be lower than {GoDuration.Format(LeastTime)}",
-        { Expose: true } when isOfNomad => "expose may only be set for Consul service checks",
-        _ => null,
-    };
+        var name = GoText.Quote(service.Name);
+        errors.AddIf(
+            service.AddressMode == "driver",
+            $"service {name} cannot use address_mode=\"driver\", only services defined in a \"task\" block can use this mode");
+        foreach (var check in (service.Checks ?? []).Where(check => check.TaskName.Length > 0))
+        {
+            // Nomad: the text names the service, not the check.
+            errors.AddIf(
+                check.AddressMode == "driver",
+                $"Check {name} invalid: cannot use address_mode=\"driver\", only checks defined in a \"task\" service block can use this "
+                    + "mode");
+            errors.AddIf(
+                tasks.All(task => task.Name != check.TaskName),
+                $"Check {check.Name} invalid: refers to non-existent task {check.TaskName}");
+        }
+    }
 
-    /// <summary>Not a number, nor something that only the client knows.</summary>
-    private static bool IsLabel(string port) =>
-        port.Length > 0 && port.AsSpan().ContainsAnyExceptInRange('0', '9') && !port.Contains("${", StringComparison.Ordinal);
+    private static void AddOtherOwners(ValidationErrors errors, JobTask task)
+    {
+        foreach (var service in (task.Services ?? []).Where(service => service.TaskName.Length > 0 && service.TaskName != task.Name))
+        {
+            var other = GoText.Quote(service.TaskName);
+            errors.Add($"Service {service.Name} is invalid: may only specify task the service belongs to, got {other}");
+            foreach (var check in service.Checks ?? [])
+            {
+                errors.Add($"Check {check.Name} is invalid: may only specify task the check belongs to, got {other}");
+            }
+        }
+    }
 
     [GeneratedRegex(@"^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?\z")]
     private static partial Regex ValidName();

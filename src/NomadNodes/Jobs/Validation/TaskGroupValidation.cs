@@ -17,12 +17,12 @@ internal static class TaskGroupValidation
         errors.AddIf(group.Count < 0, "Task group count can't be negative");
         errors.AddIf(group.Tasks is null, "Missing tasks for task group");
         AddClientDisconnect(errors, group);
+        AddDisconnect(errors, group.Disconnect, type);
         PlacementValidation.AddConstraints(errors, group.Constraints);
         PlacementValidation.AddAffinities(errors, group.Affinities, type);
         PolicyValidation.AddRestart(errors, group.RestartPolicy!);
         PlacementValidation.AddSpreads(errors, group.Spreads, type);
         PolicyValidation.AddReschedule(errors, group.ReschedulePolicy, type);
-        errors.AddIf(group.Disconnect?.LostAfter < 0, "lost_after cannot be a negative duration");
         errors.AddIf(group.EphemeralDisk!.SizeMB < LeastDiskMB, $"minimum DiskMB value is {LeastDiskMB}; got {group.EphemeralDisk.SizeMB}");
         PolicyValidation.AddUpdate(errors, group.Update, type);
         PolicyValidation.AddMigrate(errors, group.Migrate, type);
@@ -30,9 +30,10 @@ internal static class TaskGroupValidation
             group.MaxRunDuration is not null && JobType.IsKnown(type) && !JobType.Finishes(type),
             $"Job type {GoText.Quote(type)} does not allow max_run_duration");
         AddTaskRoles(errors, group);
-        VolumeValidation.AddVolumes(errors, group);
+        VolumeValidation.AddVolumes(errors, group, type);
         errors.AddFrame("Task group network validation failed", NetworkValidation.Validate(group));
         errors.AddFrame("Task group service validation failed", ServiceValidation.Validate(group));
+        errors.AddFrame("Task group service check validation failed", ServiceValidation.ValidateScripts(group));
         errors.AddFrame("Task group scaling policy validation failed", ScalingValidation.Validate(group));
         foreach (var task in group.Tasks ?? [])
         {
@@ -40,6 +41,24 @@ internal static class TaskGroupValidation
         }
 
         return errors;
+    }
+
+    private static void AddDisconnect(ValidationErrors errors, DisconnectStrategy? disconnect, string type)
+    {
+        if (disconnect is null)
+        {
+            return;
+        }
+
+        var stopsOnClient = disconnect.StopOnClientAfter is not null;
+        errors.AddIf(disconnect.StopOnClientAfter < 0, "stop_after cannot be a negative duration");
+        errors.AddIf(
+            stopsOnClient && type is not (JobType.Service or JobType.Batch), "stop_after can only be used with service or batch job types");
+        errors.AddIf(disconnect.LostAfter < 0, "lost_after cannot be a negative duration");
+        errors.AddIf(stopsOnClient && disconnect.LostAfter != 0, "Disconnect cannot be configured with both lost_after and stop_after");
+        errors.AddIf(
+            disconnect.Reconcile is not ("" or "best_score" or "keep_original" or "keep_replacement" or "longest_running"),
+            $"reconcile option is invalid: {disconnect.Reconcile}");
     }
 
     // Only older versions keep these members.

@@ -15,12 +15,12 @@ internal static class TaskValidation
         errors.AddIf(task.Name == "alloc", "Task cannot be named \"alloc\"");
         errors.AddIf(task.Name.AsSpan().ContainsAny('/', '\\'), "Task name cannot include slashes");
         errors.AddIf(task.Driver.Length == 0, "Missing task driver");
-        AddTimes(errors, task, group);
+        AddTimes(errors, task, group, type);
         errors.AddBareFrame(ResourceValidation.Validate(task.Resources!));
         errors.AddBareFrame(ResourceValidation.Validate(task.LogConfig!, group.EphemeralDisk!));
         PlacementValidation.AddConstraints(errors, task.Constraints, isOfTask: true);
         PlacementValidation.AddAffinities(errors, task.Affinities, type);
-        errors.AddBareFrame(ServiceValidation.Validate(task, group));
+        errors.AddBareFrame(TaskServiceValidation.Validate(task, group));
         TaskFileValidation.AddArtifacts(errors, task.Artifacts);
         TaskFileValidation.AddTemplates(errors, task.Templates);
         TaskFileValidation.AddPayload(errors, task.DispatchPayload);
@@ -36,14 +36,14 @@ internal static class TaskValidation
         return errors;
     }
 
-    private static void AddTimes(ValidationErrors errors, JobTask task, TaskGroup group)
+    private static void AddTimes(ValidationErrors errors, JobTask task, TaskGroup group, string type)
     {
         errors.AddIf(task.KillTimeout < 0, "KillTimeout must be a positive value");
         errors.AddIf(task.ShutdownDelay < 0, "ShutdownDelay must be a positive value");
 
         // Nomad: the first word is spelled like this.
         errors.AddIf(
-            group.Update is { ProgressDeadline: > 0 } update && task.KillTimeout > update.ProgressDeadline,
+            type == JobType.Service && group.Update is { ProgressDeadline: > 0 } update && task.KillTimeout > update.ProgressDeadline,
             $"KillTimout ({GoDuration.Format(task.KillTimeout)}) longer than the group's ProgressDeadline "
                 + $"({GoDuration.Format(group.Update?.ProgressDeadline ?? 0)})");
     }

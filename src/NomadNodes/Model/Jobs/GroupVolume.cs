@@ -33,7 +33,7 @@ internal sealed partial record GroupVolume
 [NomadRecord("structs.VolumeMount")]
 internal sealed partial record VolumeMount
 {
-    public string Volume { get; init => field = value ?? ""; } = "";
+    [OptionalInRequest] public string Volume { get; init => field = value ?? ""; } = "";
 
     public string Destination { get; init => field = value ?? ""; } = "";
 

@@ -11,9 +11,9 @@ internal sealed partial record Template
 
     public string EmbeddedTmpl { get; init => field = value ?? ""; } = "";
 
-    public string ChangeMode { get; init => field = value ?? ""; } = "";
+    [OptionalInRequest] public string ChangeMode { get; init => field = value ?? ""; } = "";
 
-    public string ChangeSignal { get; init => field = value ?? ""; } = "";
+    [OptionalInRequest] public string ChangeSignal { get; init => field = value ?? ""; } = "";
 
     public ChangeScript? ChangeScript { get; init; }
 
