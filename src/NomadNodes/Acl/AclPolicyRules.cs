@@ -11,7 +11,9 @@ internal static partial class AclPolicyRules
     // The length in bytes of UTF-8.
     private const int LongestDescription = 256;
 
-    public static IReadOnlyList<string> Validate(ACLPolicy policy)
+    /// <param name="policy">The policy.</param>
+    /// <param name="isFromClient">Whether a client writes it. The paths of variables are not validated in seeds and exports.</param>
+    public static IReadOnlyList<string> Validate(ACLPolicy policy, bool isFromClient = false)
     {
         var errors = new List<string>();
         if (!IsValidName(policy.Name))
@@ -19,7 +21,12 @@ internal static partial class AclPolicyRules
             errors.Add($"invalid name '{policy.Name}'");
         }
 
-        if (!PolicyRules.TryParse(policy.Rules, out _, out var error))
+        if (PolicyRules.TryParse(policy.Rules, out var document, out var error) && isFromClient)
+        {
+            error = PolicyValidation.ValidateVariablePaths(document);
+        }
+
+        if (error is not null)
         {
             errors.Add("failed to parse rules: " + error);
         }

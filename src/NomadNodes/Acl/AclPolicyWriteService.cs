@@ -11,7 +11,7 @@ internal sealed class AclPolicyWriteService(StateStore store)
     public async Task<Outcome<ulong>> UpsertAsync(ACLPolicy sent)
     {
         // The validation does not depend on the state and can take long, so it does not run inside the write.
-        var errors = AclPolicyRules.Validate(sent);
+        var errors = AclPolicyRules.Validate(sent, isFromClient: true);
         if (errors.Count > 0)
         {
             return AclErrors.Invalid("policy", errors);

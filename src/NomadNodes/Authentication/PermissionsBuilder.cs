@@ -9,7 +9,7 @@ namespace NomadNodes.Authentication;
 internal sealed class PermissionsBuilder
 {
     private readonly Dictionary<BlockKind, Dictionary<string, Grant>> _grants = [];
-    private readonly Dictionary<string, Dictionary<string, Grant>> _variables = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Namespace, string Path), Grant> _variables = [];
     private readonly Dictionary<BlockKind, AccessLevel> _levels = [];
 
     public static Permissions Build(IEnumerable<PolicyDocument> policies)
@@ -46,29 +46,16 @@ internal sealed class PermissionsBuilder
             _levels[kind] = level;
         }
 
-        if (block.Variables is null)
+        foreach (var path in block.Variables ?? [])
         {
-            return;
-        }
-
-        if (!_variables.TryGetValue(block.Name, out var paths))
-        {
-            _variables.Add(block.Name, paths = new(StringComparer.Ordinal));
-        }
-
-        foreach (var path in block.Variables)
-        {
-            GrantOf(paths, path.PathSpec).Add(Capabilities.BitsOfVariables(path.Capabilities));
+            // Nomad: unlike in other blocks, "deny" does not remove what another rule with the same labels grants.
+            var granted = Capabilities.BitsOfVariables(path.Capabilities) & ~(ulong)VariableCapability.Deny;
+            GrantOf(_variables, (block.Name, path.PathSpec)).Add(granted);
         }
     }
 
     private Permissions Build()
     {
-        foreach (var (label, paths) in _variables)
-        {
-            GrantOf(GrantsOf(BlockKind.Namespace), label).SetVariables(paths);
-        }
-
         return new Permissions
         {
             Agent = _levels.GetValueOrDefault(BlockKind.Agent),
@@ -81,6 +68,7 @@ internal sealed class PermissionsBuilder
             Namespaces = new(GrantsOf(BlockKind.Namespace)),
             NodePools = new(GrantsOf(BlockKind.NodePool)),
             HostVolumes = new(GrantsOf(BlockKind.HostVolume)),
+            Variables = new(_variables),
         };
     }
 
@@ -94,7 +82,8 @@ internal sealed class PermissionsBuilder
         _ => AccessLevel.None,
     };
 
-    private static Grant GrantOf(Dictionary<string, Grant> grants, string label)
+    private static Grant GrantOf<TLabel>(Dictionary<TLabel, Grant> grants, TLabel label)
+        where TLabel : notnull
     {
         if (!grants.TryGetValue(label, out var grant))
         {

@@ -31,7 +31,7 @@ internal static class VariableDocs
         Description = "All items are replaced. The server does not implement locks.",
         Parameters = [Path, CheckIndex, Namespace],
         Body = new(
-            "The path of the URL replaces the Path, and a namespace in the query replaces the Namespace.",
+            "The path of the URL replaces the Path, but a Namespace replaces the one in the query.",
             new Example("""{"Items": {"user": "db", "password": "example"}}""", typeof(VariableRequest))),
         Responses =
         [
@@ -42,6 +42,7 @@ internal static class VariableDocs
             CommonDocs.Error("cas is not a number", VariableErrors.BadCheckIndex("strconv.ParseUint: parsing \"x\": invalid syntax")),
             CommonDocs.Error("The path is not valid", VariableErrors.InvalidPath("a b")),
             CommonDocs.Error("The path is reserved", VariableErrors.ReservedPath),
+            CommonDocs.Error("The namespace is *", VariableErrors.WildcardNamespace),
             CommonDocs.Error("The query has lock-acquire, lock-renew or lock-release", RequestErrors.NotImplemented("locks")),
             .. CommonDocs.BodyErrors,
         ],

@@ -93,7 +93,8 @@ internal static class VariableEndpoints
             return error;
         }
 
-        var ns = request.Query.Get("namespace").Length > 0 || body.Namespace.Length == 0 ? request.Namespace : body.Namespace;
+        // Nomad: unlike for a job, the namespace of the body takes precedence over the query.
+        var ns = body.Namespace.Length > 0 ? body.Namespace : request.Namespace;
         return body.Items is { Count: > 0 } items
             ? new Variable { Namespace = ns, Path = id, Items = items }
             : VariableErrors.MissingItems;

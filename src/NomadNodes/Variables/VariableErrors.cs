@@ -21,14 +21,24 @@ internal static class VariableErrors
         Rejected(
             "only paths at \"nomad/jobs\" or \"nomad/job-templates\" and below are valid paths under the top-level \"nomad\" directory");
 
+    public static readonly ApiError ReservedRoot = Rejected(
+        "\"nomad\" is a reserved top-level directory path, but you may write variables to \"nomad/jobs\", \"nomad/job-templates\", "
+        + "\"nomad/sentinel\", or below");
+
+    public static readonly ApiError ReservedTemplatePath = Rejected(
+        "\"nomad/job-templates\" is a reserved directory path, but you may write variables at the level below it, for example, "
+        + "\"nomad/job-templates/template-name\"");
+
+    public static readonly ApiError WildcardNamespace = Rejected("can not target wildcard (\"*\")namespace");
+
+    public static readonly ApiError TooLarge = Rejected("variables are limited to 64KiB in total size");
+
     /// <summary>Nomad: the text is the JSON of the variable.</summary>
     public static ApiError Conflict(Variable stored) => new(409, Encoding.UTF8.GetString(WireBytes.Of(stored)));
 
     public static ApiError BadCheckIndex(string reason) => new(400, "can not parse cas: " + reason);
 
     public static ApiError InvalidPath(string path) => Rejected("invalid path " + GoText.Quote(path));
-
-    public static ApiError TooLarge(int limit) => Rejected($"the items are larger than {limit} bytes");
 
     // Nomad: the text contains the status code of the inner error.
     private static ApiError Rejected(string text) => new(400, "RPC Error:: 400," + text);

@@ -14,7 +14,7 @@ internal sealed class VariableWriteService(StateStore store)
     /// </param>
     public Task<Outcome<VariableChange>> PutAsync(Variable sent, ulong? checkIndex) => store.WriteAsync<Outcome<VariableChange>>(write =>
     {
-        if (VariableRules.Check(sent) is { } error)
+        if (VariableRules.CheckSent(sent) is { } error)
         {
             return error;
         }

@@ -155,12 +155,38 @@ public sealed class PermissionsTests
     }
 
     [Fact]
-    public void Variables_AreGone_IfTheNamespaceIsDenied()
+    public void Variables_Stay_IfTheNamespaceIsDenied()
     {
         var permissions =
             Build("namespace \"n\" { variables { path \"*\" { capabilities = [\"read\"] } } }|namespace \"n\" { policy = \"deny\" }");
 
-        Assert.False(permissions.Allow(Permission.Variable("n", "a", VariableCapability.Read)));
+        Assert.True(permissions.Allow(Permission.Variable("n", "a", VariableCapability.Read)));
+    }
+
+    [Theory]
+    [InlineData("""path "a" { capabilities = ["read", "deny"] }""", false)]
+    [InlineData("""path "a" { capabilities = ["read"] } path "a" { capabilities = ["deny"] }""", true)]
+    public void Variables_AreDenied_OnlyWithinOneRule(string paths, bool allowed)
+    {
+        var permissions = Build($$"""namespace "n" { variables { {{paths}} } }""");
+
+        Assert.Equal(allowed, permissions.Allow(Permission.Variable("n", "a", VariableCapability.Read)));
+    }
+
+    [Theory]
+    [InlineData("default", "app/db", true)]
+    [InlineData("default", "other", false)]
+    [InlineData("prod", "other", true)]
+    [InlineData("prod", "secrets/db", false)]
+    public void Variables_HaveTheRuleThatIsClosestInNamespaceAndPath(string ns, string path, bool allowed)
+    {
+        var permissions = Build("""
+            namespace "*" { variables { path "app/*" { capabilities = ["read"] } path "secrets/*" { capabilities = ["deny"] } } }
+            namespace "default" { policy = "write" }
+            namespace "prod" { variables { path "*" { capabilities = ["read"] } } }
+            """);
+
+        Assert.Equal(allowed, permissions.Allow(Permission.Variable(ns, path, VariableCapability.Read)));
     }
 
     [Fact]

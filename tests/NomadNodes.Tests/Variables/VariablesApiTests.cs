@@ -15,14 +15,19 @@ public sealed class VariablesApiTests : IAsyncLifetime
     [Theory]
     [InlineData("", "{\"Items\": {\"k\": \"v\"}}", "default")]
     [InlineData("", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "dev")]
-    [InlineData("?namespace=prod", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "prod")]
-    public async Task Put_TakesTheNamespaceOfTheQuery_ElseOfTheBody(string query, string body, string ns) =>
+    [InlineData("?namespace=prod", "{\"Namespace\": \"dev\", \"Items\": {\"k\": \"v\"}}", "dev")]
+    [InlineData("?namespace=prod", "{\"Items\": {\"k\": \"v\"}}", "prod")]
+    public async Task Put_TakesTheNamespaceOfTheBody_ElseOfTheQuery(string query, string body, string ns) =>
         Assert.Equal(ns, (await _server.SendOkAsync("PUT", "/v1/var/a" + query, body)).GetProperty("Namespace").GetString());
 
     [Theory]
     [InlineData("nomad", 400)]
     [InlineData("nomad/jobs", 200)]
     [InlineData("nomad/job-templates/x", 200)]
+    [InlineData("nomad/job-templates", 400)]
+    [InlineData("nomad/job-templates/x/y", 400)]
+    [InlineData("nomad/sentinel/x", 200)]
+    [InlineData("x?namespace=*", 400)]
     [InlineData("nomads/x", 200)]
     [InlineData("a.b", 400)]
     [InlineData("a~_-/B9", 200)]

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using NomadNodes.Filtering;
 using NomadNodes.Model;
 
 namespace NomadNodes.Authentication;
@@ -14,6 +15,13 @@ internal static partial class PolicyValidation
         Validate(document, BlockKind.All.Where(kind => kind.IsLabelled))
         ?? ErrorOfKeys(document)
         ?? Validate(document, BlockKind.All.Where(kind => !kind.IsLabelled));
+
+    /// <summary>
+    /// Returns the first error in the paths of variables, or null. It is no part of parsing, because stored policies and seeds with such an
+    /// error must keep their other rules.
+    /// </summary>
+    public static string? ValidateVariablePaths(PolicyDocument document) =>
+        (document.Of(BlockKind.Namespace) ?? []).Select(ErrorOfVariablePaths).FirstOrDefault(error => error is not null);
 
     private static string? Validate(PolicyDocument document, IEnumerable<BlockKind> kinds) =>
         kinds
@@ -46,6 +54,22 @@ internal static partial class PolicyValidation
             .SelectMany(path => path.Capabilities ?? [])
             .FirstOrDefault(one => !Capabilities.IsVariables(one));
         return unknown is null ? null : $"Invalid variable capability '{unknown}' in namespace {block.Name}";
+    }
+
+    private static string? ErrorOfVariablePaths(RuleBlock block)
+    {
+        if (block.Variables is [])
+        {
+            return $"Invalid variable policy: no variable paths in namespace {block.Name}";
+        }
+
+        // Nomad: the second text ends with a stray backtick.
+        return block.Variables?.Select(path => path.PathSpec).FirstOrDefault(path => path is "" or ['/', ..]) switch
+        {
+            null => null,
+            "" => $"Invalid missing variable path in namespace {block.Name}",
+            var path => $"Invalid variable path {GoText.Quote(path)} in namespace {block.Name}: cannot start with a leading '/'`",
+        };
     }
 
     private static bool IsLabel(BlockKind kind, string name) => (kind == BlockKind.NodePool ? PoolLabel() : Label()).IsMatch(name);

@@ -25,10 +25,6 @@ internal sealed class LabelledRules<T>
     /// <summary>Gets all rules, in no particular order.</summary>
     public IEnumerable<T> All => _exact.Values.Concat(_globs.Select(glob => glob.Value));
 
-    /// <summary>Gets the rule whose label is equal to the text, including stars, or null.</summary>
-    public T? FindLabel(string label) =>
-        _exact.TryGetValue(label, out var exact) ? exact : Array.Find(_globs, glob => glob.Key == label).Value;
-
     /// <summary>Gets the rule that applies to a name, or null if no label matches.</summary>
     public T? Find(string name)
     {

@@ -1,6 +1,6 @@
 namespace NomadNodes.Model;
 
-/// <summary>The compiled permissions of a caller. They are immutable. A check needs one lookup and no allocation.</summary>
+/// <summary>The compiled permissions of a caller. They are immutable. A check needs one lookup.</summary>
 internal sealed class Permissions
 {
     private const ulong NoCapabilities = 0;
@@ -41,6 +41,8 @@ internal sealed class Permissions
 
     public LabelledRules<Grant> HostVolumes { get; init; } = LabelledRules<Grant>.None;
 
+    public VariableGrants Variables { get; init; } = new([]);
+
     public bool IsManagement => _isManagement;
 
     public bool Allow(in Permission permission) => _isManagement || permission.Kind switch
@@ -76,17 +78,15 @@ internal sealed class Permissions
         PermissionKind.NodePool => NodePools.Find(permission.Name)?.Has(permission.Bits) == true,
         PermissionKind.SomeNodePool => NodePools.Any(static grant => !grant.IsDenied),
         PermissionKind.HostVolume => HostVolumes.Find(permission.Name)?.Has(permission.Bits) == true,
-        PermissionKind.Variable => Namespaces.Find(permission.Name)?.Variables.Find(permission.Path)?.Has(permission.Bits) == true,
-        PermissionKind.AnyVariable when permission.Name == Permission.AllNamespaces => Namespaces.Any(HasVariables),
-        PermissionKind.AnyVariable => Namespaces.FindLabel(permission.Name) is { } grant && HasVariables(grant),
+        PermissionKind.Variable => Variables.Find(permission.Name, permission.Path)?.Has(permission.Bits) == true,
+        PermissionKind.AnyVariable when permission.Name == Permission.AllNamespaces => Variables.NamespaceLabels.Count > 0,
+        PermissionKind.AnyVariable => Variables.NamespaceLabels.Contains(permission.Name),
         _ => false,
     };
 
     private static bool HasAny(LabelledRules<Grant> rules, ulong bits) => rules.Any(grant => grant.Has(bits));
 
     private static bool HasAnyOneOf(LabelledRules<Grant> rules, ulong bits) => rules.Any(grant => grant.HasOneOf(bits));
-
-    private static bool HasVariables(Grant grant) => grant.Variables.Any(static path => path.Capabilities != NoCapabilities);
 }
 
 /// <summary>
@@ -109,9 +109,6 @@ internal sealed class Grant
     /// <summary>Gets the bits of the capabilities. It is 0 if the access is denied.</summary>
     public ulong Capabilities { get; private set; }
 
-    /// <summary>Gets the permissions for variables of a namespace by path.</summary>
-    public LabelledRules<Grant> Variables { get; private set; } = LabelledRules<Grant>.None;
-
     public bool IsDenied { get; private set; }
 
     public bool Has(ulong capability) => (Capabilities & capability) == capability;
@@ -122,16 +119,5 @@ internal sealed class Grant
     {
         IsDenied |= (capabilities & Deny) != 0;
         Capabilities = IsDenied ? 0 : Capabilities | capabilities;
-    }
-
-    /// <summary>
-    /// Sets the permissions for variables after all policies were added. If the namespace is denied, its variables are, too.
-    /// </summary>
-    public void SetVariables(IReadOnlyDictionary<string, Grant> paths)
-    {
-        if (!IsDenied)
-        {
-            Variables = new LabelledRules<Grant>(paths);
-        }
     }
 }
