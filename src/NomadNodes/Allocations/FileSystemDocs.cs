@@ -10,7 +10,8 @@ internal static class FileSystemDocs
     public static readonly EndpointDoc Read = new("Read the files of an allocation")
     {
         Description = "ls/ID lists the folders of the allocation. Simulated tasks do not write files, so stat, cat, "
-            + "readat and stream find no file, and logs are empty. Every method is accepted.",
+            + "readat and stream find no file, and logs are empty. Every method is accepted. The request requires "
+            + "`read-fs`. For logs, `read-logs` is enough.",
         Parameters =
         [
             ParameterDoc.Path("id", "The action, a slash, and the ID of the allocation.", "ls/" + JobExamples.AllocationId),

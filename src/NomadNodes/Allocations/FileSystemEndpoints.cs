@@ -21,7 +21,7 @@ internal static class FileSystemEndpoints
         ["cat"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.AsContent },
         ["readat"] = new(NamespaceCapability.ReadFs, NoFile) { Validate = ValidatePath, ErrorOf = FileSystemErrors.AsContent },
         ["stream"] = new(NamespaceCapability.ReadFs, NoFileToStream) { Validate = ValidatePath, ErrorOf = FileSystemErrors.OfStream },
-        ["logs"] = new(NamespaceCapability.ReadLogs, static (_, _) => Response.Empty)
+        ["logs"] = new(NamespaceCapability.ReadLogs | NamespaceCapability.ReadFs, static (_, _) => Response.Empty)
         {
             Validate = ValidateLog,
             ErrorOf = FileSystemErrors.OfStream,
@@ -53,7 +53,7 @@ internal static class FileSystemEndpoints
             return invalid;
         }
 
-        if (!request.ReachAllocation(finder, allocationId, action.Capability).Succeeded(out var alloc, out var error)
+        if (!request.ReachAllocation(finder, allocationId, action.Capabilities).Succeeded(out var alloc, out var error)
             || !action.Read(request, alloc).Succeeded(out var response, out error))
         {
             return action.ErrorOf(error);
@@ -117,9 +117,9 @@ internal static class FileSystemEndpoints
 
     private static string PathOf(ReadRequest request) => request.Query.Get("path") is { Length: > 0 } path ? path : "/";
 
-    /// <param name="Capability">The capability that the caller needs in the namespace of the allocation.</param>
+    /// <param name="Capabilities">The caller needs one of them in the namespace of the allocation.</param>
     /// <param name="Read">Returns the response or an error.</param>
-    private sealed record FileAction(NamespaceCapability Capability, Func<ReadRequest, Allocation, Outcome<Response>> Read)
+    private sealed record FileAction(NamespaceCapability Capabilities, Func<ReadRequest, Allocation, Outcome<Response>> Read)
     {
         /// <summary>Gets a function that validates the parameters. It returns null if they are valid.</summary>
         public Func<ReadRequest, ApiError?> Validate { get; init; } = static _ => null;

@@ -7,6 +7,7 @@ internal static class JobActionDocs
 {
     public static readonly EndpointDoc Evaluate = new("Evaluate a job")
     {
+        Description = "The request requires `submit-job` or `evaluate-job`.",
         Parameters = [Id, Namespace],
         Body = new(
             "If ForceReschedule is true, failed allocations are replaced at once.",

@@ -23,7 +23,7 @@ internal static class JobActionEndpoints
     {
         if (!(await ReadEvaluateAsync(id, request)).Succeeded(out var body, out var error)
             || !request.Authorize(
-                Permission.OneInNamespace(request.Namespace, NamespaceCapability.ReadJob | NamespaceCapability.EvaluateJob),
+                Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.EvaluateJob),
                 out error))
         {
             return error;

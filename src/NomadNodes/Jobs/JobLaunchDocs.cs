@@ -41,7 +41,8 @@ internal static class JobLaunchDocs
 
     public static readonly EndpointDoc Force = new("Launch a periodic job now")
     {
-        Description = "Unlike on a real server, two launches within one second create two child jobs.",
+        Description = "The request requires `submit-job`, `dispatch-job` or `force-periodic-job`. "
+            + "Unlike on a real server, two launches within one second create two child jobs.",
         Parameters = [Id with { Example = "beat" }, Namespace],
         Responses =
         [

@@ -11,6 +11,9 @@ namespace NomadNodes.Jobs;
 /// <summary>The endpoints that launch parameterized and periodic jobs.</summary>
 internal static class JobLaunchEndpoints
 {
+    private const NamespaceCapability Forcing =
+        NamespaceCapability.SubmitJob | NamespaceCapability.DispatchJob | NamespaceCapability.ForcePeriodicJob;
+
     public static void MapJobLaunches(this RouteGroupBuilder v1)
     {
         var group = v1.MapGroup("").WithTags("Jobs");
@@ -43,9 +46,7 @@ internal static class JobLaunchEndpoints
             : error;
 
     private static async Task<Response> ForceAsync(string id, WriteRequest request, PeriodicLaunches launches) =>
-        request.Authorize(
-            Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.ForcePeriodicJob),
-            out var error)
+        request.Authorize(Permission.OneInNamespace(request.Namespace, Forcing), out var error)
             ? Response.Written(await launches.ForceAsync(new JobKey(request.Namespace, id)), static response => response.Index)
             : error;
 }

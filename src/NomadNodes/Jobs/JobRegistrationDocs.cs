@@ -17,8 +17,9 @@ internal static class JobRegistrationDocs
     public static readonly EndpointDoc Register = new("Register a job")
     {
         Description = "Stores a new job, or a new version of an existing job, and an evaluation of it in one write. An unchanged job is "
-            + "evaluated again. Periodic and parameterized jobs are not evaluated. The server ignores `PolicyOverride`, and "
-            + "[does not validate or run every block of a job](compatibility.md#jobs).",
+            + "evaluated again. Periodic and parameterized jobs are not evaluated. The server "
+            + "[does not validate or run every block of a job](compatibility.md#jobs). Volumes and CSI plugins need "
+            + "[further permissions](acls.md#permissions). `PolicyOverride` requires `sentinel-override`, and has no other effect.",
         Parameters = [Namespace],
         Body = Body,
         Responses = Responses,
@@ -48,6 +49,7 @@ internal static class JobRegistrationDocs
         [
             ResponseDoc.Written("Done.", JobExamples.DeregisterResponse),
             CommonDocs.Error("The job's node pool was deleted, and purge is not set", JobErrors.NotStopped(JobErrors.NoPool("web", "old"))),
+            CommonDocs.Error("eval_priority is above 100", JobErrors.BadEvalPriority),
             CommonDocs.Error("purge is not a boolean", JobErrors.BadParameter("Failed to parse value of \"purge\" (x) as a bool: …")),
         ],
     };
@@ -81,7 +83,7 @@ internal static class JobRegistrationDocs
     public static readonly EndpointDoc Plan = new("Plan the registration of a job")
     {
         Description = "The scheduler decides as if the job was registered, and nothing is stored. "
-            + "With Diff, the response compares the job with the stored one.",
+            + "With Diff, the response compares the job with the stored one. `PolicyOverride` requires `sentinel-override`.",
         Parameters = [Id, Namespace],
         Body = new("The body of a registration.", new Example(Canary, typeof(JobPlanRequest))),
         Responses =

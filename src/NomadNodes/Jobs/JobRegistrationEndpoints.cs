@@ -12,6 +12,7 @@ namespace NomadNodes.Jobs;
 internal static class JobRegistrationEndpoints
 {
     private const string SeveralRegions = "jobs in several regions";
+    private const long HighestEvalPriority = 100;
 
     private const NamespaceCapability Purging = NamespaceCapability.SubmitJob | NamespaceCapability.PurgeJob;
 
@@ -65,7 +66,7 @@ internal static class JobRegistrationEndpoints
             return JobErrors.PathMismatch;
         }
 
-        if (body.EvalPriority is < 0 or > 100)
+        if (body.EvalPriority is < 0 or > HighestEvalPriority)
         {
             return JobErrors.BadEvalPriority;
         }
@@ -92,7 +93,8 @@ internal static class JobRegistrationEndpoints
         {
             Job = registration.Job with { NomadTokenID = caller.TokenId },
             IsOfManagement = caller.IsManagement,
-            IsAuthorized = request.Allows(Permission.OneInNamespace(ns, NamespaceCapability.SubmitJob | NamespaceCapability.RegisterJob)),
+            IsAuthorized = MaySubmit(request, body, ns, NamespaceCapability.RegisterJob)
+                && caller.Permissions.AllowVolumesOf(registration.Job),
         }), static written => written.Index);
     }
 
@@ -108,6 +110,12 @@ internal static class JobRegistrationEndpoints
         {
             // Nomad: the text has a stray letter after the name.
             return JobErrors.BadParameter(unreadable.Replace("_delay\" (", "_delay\"q (", StringComparison.Ordinal));
+        }
+
+        // Nomad: unlike a registration, a stop takes a negative priority as a missing one.
+        if (evalPriority > HighestEvalPriority)
+        {
+            return JobErrors.BadEvalPriority;
         }
 
         return request.Authorize(Permission.OneInNamespace(request.Namespace, purge ? Purging : Stopping), out var error)
@@ -174,12 +182,17 @@ internal static class JobRegistrationEndpoints
         var ns = JobTarget.NamespaceOf(body.Registration, request.Query.Get("namespace"));
         var registration = JobRegistrationRequest.Of(body.Registration, region.Own, ns, jobs.DefaultPriority, request.Version) with
         {
-            IsAuthorized = request.Allows(Permission.OneInNamespace(ns, NamespaceCapability.SubmitJob | NamespaceCapability.PlanJob)),
+            IsAuthorized = MaySubmit(request, body.Registration, ns, NamespaceCapability.PlanJob),
         };
         return jobs.IsForOtherRegions(registration.Job)
             ? counters.Refuse(request.Context, SeveralRegions)
             : Response.Written(plans.Plan(registration, body.Diff, request.Aborted), static response => response.JobModifyIndex);
     }
+
+    /// <param name="capability">The capability that allows only this operation, and can replace <c>submit-job</c>.</param>
+    private static bool MaySubmit(WriteRequest request, JobRegisterRequest body, string ns, NamespaceCapability capability) =>
+        request.Allows(Permission.OneInNamespace(ns, NamespaceCapability.SubmitJob | capability))
+        && (!body.PolicyOverride || request.Allows(Permission.Namespace(ns, NamespaceCapability.SentinelOverride)));
 
     private static Response Parse(WriteRequest request, RequestCounters counters)
     {

@@ -76,7 +76,8 @@ internal static class JobVersionDocs
 
     public static readonly EndpointDoc Revert = new("Return to an older version of a job")
     {
-        Description = "Registers the version again, as the newest one.",
+        Description = "Registers the version again, as the newest one. Its volumes and CSI plugins need the "
+            + "[permissions of a registration](acls.md#permissions). A dispatched job cannot be reverted.",
         Parameters = [Id, Namespace],
         Body = new(
             "EnforcePriorVersion: only if the job has that version.",

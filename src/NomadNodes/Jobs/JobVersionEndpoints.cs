@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -69,7 +70,7 @@ internal static class JobVersionEndpoints
             return error;
         }
 
-        if (!Authorize(request, NamespaceCapability.TagJobVersion, out error))
+        if (!AuthorizeTagging(request, out error))
         {
             return error;
         }
@@ -81,7 +82,7 @@ internal static class JobVersionEndpoints
 
     private static async Task<Response> RemoveTagAsync(string id, WriteRequest request, VersionTags tags)
     {
-        if (!Authorize(request, NamespaceCapability.TagJobVersion, out var error))
+        if (!AuthorizeTagging(request, out var error))
         {
             return error;
         }
@@ -101,16 +102,15 @@ internal static class JobVersionEndpoints
             return body.JobID.Length == 0 ? JobErrors.NoStableId : JobErrors.OtherId;
         }
 
-        return Authorize(request, NamespaceCapability.RevertJob, out error)
+        var reverting = Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.RevertJob);
+        return request.Authenticate(out var caller, out error) && request.Require(reverting, out error)
             ? Response.WrittenWithMeta(
-                await reverts.RevertAsync(new JobKey(request.Namespace, id), body, request.Allows(Permission.Management)),
-                static response => response.Index)
+                await reverts.RevertAsync(new JobKey(request.Namespace, id), body, caller), static response => response.Index)
             : error;
     }
 
-    private static bool Authorize(
-        WriteRequest request, NamespaceCapability capability, [System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out ApiError? error) =>
-        request.Authorize(Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | capability), out error);
+    private static bool AuthorizeTagging(WriteRequest request, [NotNullWhen(false)] out ApiError? error) => request.Authorize(
+        Permission.OneInNamespace(request.Namespace, NamespaceCapability.SubmitJob | NamespaceCapability.TagJobVersion), out error);
 
     private static bool TryReadTag(string id, WriteRequest request, out JobKey job, out string tag)
     {

@@ -27,14 +27,14 @@ internal sealed class JobWriteService(StateStore store, Func<Guid> newId, Server
                 return error;
             }
 
-            if (!registration.IsAuthorized)
-            {
-                return AclErrors.PermissionDenied;
-            }
-
             if (RegistrationGate.Check(write, registration.IsOfManagement) is { } closed)
             {
                 return closed;
+            }
+
+            if (!registration.IsAuthorized)
+            {
+                return AclErrors.PermissionDenied;
             }
 
             var known = write.Jobs.Find(new JobKey(registration.Job.Namespace, registration.Job.ID));

@@ -21,7 +21,7 @@ public sealed class AclGateTests(AclServer server) : IClassFixture<AclServer>
         // Without a type, these lists are empty for every caller.
         "GET /v1/volumes", "GET /v1/plugins",
         "GET /v1/agent/servers", "POST /v1/agent/servers", "PUT /v1/agent/servers",
-            "GET /v1/operator/license", "PUT /v1/operator/license", "GET /v1/volumes/snapshot",
+            "GET /v1/operator/license", "PUT /v1/operator/license",
         ];
 
     // What each write needs before it looks at the token.

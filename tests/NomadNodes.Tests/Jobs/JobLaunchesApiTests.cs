@@ -34,6 +34,18 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task DispatchedJob_CannotBeReverted()
+    {
+        await RegisterAsync("enc", "\"ParameterizedJob\": {}");
+        var id = (await _server.SendOkAsync("PUT", "/v1/job/enc/dispatch", "{}")).GetProperty("DispatchedJobID").GetString();
+        await _server.SendOkAsync("DELETE", "/v1/job/" + id);
+
+        var (_, text) = await _server.SendAsync("PUT", $"/v1/job/{id}/revert", $$"""{"JobID": "{{id}}", "JobVersion": 0}""");
+
+        Assert.Equal("1 error occurred:\n\t* job can't be submitted with a payload, only dispatched\n\n", text);
+    }
+
+    [Fact]
     public async Task DispatchedJob_Runs_AndIsCollectedWhenItIsDead()
     {
         await RegisterAsync("enc", "\"ParameterizedJob\": {}");

@@ -41,6 +41,7 @@ public sealed class JobWritesApiTests(TestServer server) : IClassFixture<TestSer
         { "PUT", "/v1/jobs?namespace=nope", Body(""), 500, MultiError.Text(["job \"web\" is in nonexistent namespace \"nope\""]) },
         { "DELETE", "/v1/jobs", null, 405, "Invalid method" },
         { "DELETE", "/v1/job/web?region=mars", null, 500, NoPath },
+        { "DELETE", "/v1/job/web?eval_priority=101", null, 400, "Eval priority must be between 1 and 100 inclusively" },
         {
             "DELETE",
             "/v1/job/web?purge=maybe",

@@ -21,7 +21,6 @@ internal static class EmptyDocs
 
     public static readonly EndpointDoc Snapshots = new("List the snapshots of CSI volumes")
     {
-        AcceptsAnyToken = true,
         Description = "The request always fails, because there are no plugins.",
         Responses = [CommonDocs.Error("Always", EmptyErrors.NoSuchPlugin)],
     };

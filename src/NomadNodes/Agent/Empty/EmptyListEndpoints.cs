@@ -24,8 +24,8 @@ internal static class EmptyListEndpoints
         group.MapGet("/plugins", ListPluginsAsync).Describe(() => EmptyDocs.Plugins);
         group.MapGet("/volume/csi/{id}", FindCsiVolumeAsync).Describe(() => EmptyDocs.Volume);
         group.MapGet("/plugin/csi/{id}", FindPluginAsync).Describe(() => EmptyDocs.Plugin);
-        group.MapGet("/volumes/snapshot", Response (PlainRequest _) => EmptyErrors.NoSuchPlugin).Describe(() => EmptyDocs.Snapshots);
-        group.MapGet("/volumes/external", ListExternal).Describe(() => EmptyDocs.External);
+        group.MapGet("/volumes/snapshot", ListOfPlugin).Describe(() => EmptyDocs.Snapshots);
+        group.MapGet("/volumes/external", ListOfPlugin).Describe(() => EmptyDocs.External);
         group.MapGet("/volumes/claims", ListClaimsAsync).Describe(() => EmptyDocs.Claims);
         group.MapGet("/volume/host/{id}", FindHostVolumeAsync).Describe(() => EmptyDocs.HostVolume);
     }
@@ -50,7 +50,7 @@ internal static class EmptyListEndpoints
     private static Task<Response> FindPluginAsync(ReadRequest request, BlockingQuery blocking, StateStore store) =>
         FindAsync(request, blocking, EmptyListPermissions.Plugin, () => store.Current.PluginsIndex, EmptyErrors.PluginNotFound);
 
-    private static Response ListExternal(ReadRequest request) =>
+    private static Response ListOfPlugin(ReadRequest request) =>
         Authorize(request, EmptyListPermissions.CsiVolumes) ?? EmptyErrors.NoSuchPlugin;
 
     private static Task<Response> ListClaimsAsync(ReadRequest request, BlockingQuery blocking) =>

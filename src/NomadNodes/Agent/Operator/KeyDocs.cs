@@ -19,7 +19,8 @@ internal static class KeyDocs
 
     public static readonly EndpointDoc List = new("List the root keys")
     {
-        Description = "The cluster has one key, which is not rotated. The response does not contain the key itself.",
+        Description = "The cluster has one key, which is not rotated. The response does not contain the key itself. "
+            + "The request requires the operator capability `keyring-read`, which the policies `read` and `write` include.",
         Responses =
         [
             ResponseDoc.Read(

@@ -28,7 +28,7 @@ internal static class KeyEndpoints
     }
 
     private static async Task<Response> ListKeysAsync(ReadRequest request, SigningKey key, BlockingQuery blocking) =>
-        request.Authorize(Permission.Management, out var error)
+        request.Authorize(Permission.Operator(OperatorCapability.KeyringRead), out var error)
             ? Response.Read(await WaitAsync(request, blocking), key.ToList(KeysIndex))
             : error;
 

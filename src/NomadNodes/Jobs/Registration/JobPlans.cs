@@ -86,7 +86,7 @@ internal sealed class JobPlanRequest
     public static readonly GoObject<JobPlanRequest> Form = new GoObject<JobPlanRequest>("api.JobPlanRequest")
         .Member("Job", GoKinds.Pointer(JobRequest.Form), r => r.Registration.Job, (r, v) => r.Registration.Job = v)
         .Bool("Diff", (r, v) => r.Diff = v)
-        .Ignored("PolicyOverride", GoKinds.Bool)
+        .Bool("PolicyOverride", (r, v) => r.Registration.PolicyOverride = v)
         .Embed("WriteRequest", JobWriteRequest.Form, r => r.Registration.WriteRequest);
 
     /// <summary>Gets the registration to plan.</summary>

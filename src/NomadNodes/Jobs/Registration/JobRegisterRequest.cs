@@ -2,14 +2,14 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
 
-/// <summary>The body of a registration. PolicyOverride is ignored.</summary>
+/// <summary>The body of a registration.</summary>
 internal sealed class JobRegisterRequest
 {
     public static readonly GoObject<JobRegisterRequest> Form = new GoObject<JobRegisterRequest>("api.JobRegisterRequest")
         .Member("Job", GoKinds.Pointer(JobRequest.Form), r => r.Job, (r, v) => r.Job = v)
         .Bool("EnforceIndex", (r, v) => r.EnforceIndex = v)
         .Uint("JobModifyIndex", (r, v) => r.JobModifyIndex = v)
-        .Ignored("PolicyOverride", GoKinds.Bool)
+        .Bool("PolicyOverride", (r, v) => r.PolicyOverride = v)
         .Bool("PreserveCounts", (r, v) => r.PreserveCounts = v)
         .Bool("PreserveResources", (r, v) => r.PreserveResources = v)
         .Int("EvalPriority", (r, v) => r.EvalPriority = v)
@@ -23,6 +23,9 @@ internal sealed class JobRegisterRequest
 
     /// <summary>Gets or sets the expected index. 0 means that the job must not exist.</summary>
     public ulong JobModifyIndex { get; set; }
+
+    /// <summary>Gets or sets whether to override Sentinel policies. There are none, so it only requires a further permission.</summary>
+    public bool PolicyOverride { get; set; }
 
     /// <summary>Gets or sets whether existing groups keep their counts.</summary>
     public bool PreserveCounts { get; set; }

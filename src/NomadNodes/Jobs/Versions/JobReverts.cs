@@ -1,3 +1,4 @@
+using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -7,7 +8,7 @@ namespace NomadNodes.Jobs;
 /// <summary>Registers an older version of a job again, as its newest one.</summary>
 internal sealed class JobReverts(StateStore store, Func<Guid> newId)
 {
-    public Task<Outcome<JobRegisterResponse>> RevertAsync(JobKey key, JobRevertRequest request, bool isOfManagement) =>
+    public Task<Outcome<JobRegisterResponse>> RevertAsync(JobKey key, JobRevertRequest request, Caller caller) =>
         store.WriteAsync<Outcome<JobRegisterResponse>>(write =>
         {
             if (write.Jobs.Find(key) is not { } job)
@@ -30,14 +31,22 @@ internal sealed class JobReverts(StateStore store, Func<Guid> newId)
                 return JobErrors.NoVersion(key.Namespace, key.ID, request.JobVersion);
             }
 
-            if (JobRegistrationRules.ValidatePlace(write, older) is { Count: > 0 } errors)
+            // The job's blocks are not validated, because the version can come from a seed or from an earlier release.
+            var errors = JobRegistrationRules.ValidatePlace(write, older);
+            errors.AddIf(older.Dispatched, JobValidation.OnlyDispatched);
+            if (errors.Count > 0)
             {
                 return JobErrors.Invalid(errors);
             }
 
-            if (RegistrationGate.Check(write, isOfManagement) is { } closed)
+            if (RegistrationGate.Check(write, caller.IsManagement) is { } closed)
             {
                 return closed;
+            }
+
+            if (!caller.Permissions.AllowVolumesOf(older))
+            {
+                return AclErrors.PermissionDenied;
             }
 
             var registration = new JobRegistrationRequest(older with { Stable = false, VersionTag = null })

@@ -35,15 +35,15 @@ internal static class NodeClientEndpoints
     public static Node? Receiver(this EndpointRequest request, NodeClientFinder finder) =>
         finder.NodeAt(request.Context.Connection.LocalIpAddress);
 
-    /// <summary>Finds the allocation of a request to a client, and checks that the caller has the capability in its namespace.</summary>
+    /// <summary>Finds the allocation of a request to a client. The caller needs one of the capabilities in its namespace.</summary>
     public static Outcome<Allocation> ReachAllocation(
-        this EndpointRequest request, NodeClientFinder finder, string id, NamespaceCapability capability)
+        this EndpointRequest request, NodeClientFinder finder, string id, NamespaceCapability capabilities)
     {
         var receiver = request.Receiver(finder);
         return request.Authenticate(out _, out var error)
             && finder.FindAllocation(id, receiver).Succeeded(out var alloc, out error)
             && (IsForwarded(alloc.NodeID, receiver, finder) || request.RequireAclToken(out error))
-            && request.Require(Permission.Namespace(alloc.Namespace, capability), out error)
+            && request.Require(Permission.OneInNamespace(alloc.Namespace, capabilities), out error)
             && request.RequireAclToken(out error)
                 ? alloc
                 : error;
