@@ -21,7 +21,7 @@ internal static class AclAuthMethodDocs
 
     public static readonly EndpointDoc Find = new("Read an auth method")
     {
-        Description = "The request requires a management token.",
+        Description = "Secrets, such as OIDCClientSecret, are replaced by `redacted`. The request requires a management token.",
         Parameters = [Name],
         Responses =
         [
@@ -34,14 +34,15 @@ internal static class AclAuthMethodDocs
 
     public static readonly EndpointDoc Create = new("Create or replace an auth method")
     {
-        Description = "The request requires a management token.",
+        Description = "An existing method keeps the fields that the body leaves out, except Default. "
+            + "The request requires a management token.",
         Body = Body,
         Responses = WriteResponses,
     };
 
     public static readonly EndpointDoc Update = new("Create or replace an auth method by name")
     {
-        Description = "The Name in the body must match the path. The request requires a management token.",
+        Description = "Like PUT /v1/acl/auth-method. The Name in the body must match the path.",
         Parameters = [Name],
         Body = Body,
         Responses =

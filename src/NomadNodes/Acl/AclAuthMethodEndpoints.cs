@@ -67,7 +67,7 @@ internal static class AclAuthMethodEndpoints
         }
 
         return request.RequireAcl(out error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
-            ? Response.Written(await writes.UpsertAsync(method), static written => written.ModifyIndex)
+            ? Response.Written(await writes.UpsertAsync(method), static written => written.Index)
             : error;
     }
 

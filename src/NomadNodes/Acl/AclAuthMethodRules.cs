@@ -30,7 +30,7 @@ internal static class AclAuthMethodRules
             Name = request.Name,
             Type = request.Type,
             TokenLocality = request.TokenLocality,
-            TokenNameFormat = request.TokenNameFormat.Length > 0 ? request.TokenNameFormat : ACLAuthMethod.DefaultTokenNameFormat,
+            TokenNameFormat = request.TokenNameFormat,
             MaxTokenTTL = ttl,
             Default = request.Default,
             Config = config,

@@ -65,7 +65,7 @@ internal static class AclBindingRuleEndpoints
         }
 
         return request.RequireAcl(out error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
-            ? Response.Written(await writes.UpsertAsync(body.ToRule()), static written => written.ModifyIndex)
+            ? Response.Written(await writes.UpsertAsync(body.ToRule()), static written => written.Index)
             : error;
     }
 

@@ -1,6 +1,7 @@
 using System.Text;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
+using NomadNodes.Filtering;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -12,7 +13,7 @@ internal sealed class AclBindingRuleWriteService(StateStore store, Func<Guid> ne
     // The length in bytes of UTF-8.
     private const int LongestDescription = 256;
 
-    public Task<Outcome<ACLBindingRule>> UpsertAsync(ACLBindingRule sent) => store.WriteAsync<Outcome<ACLBindingRule>>(write =>
+    public Task<Outcome<AclUpsert>> UpsertAsync(ACLBindingRule sent) => store.WriteAsync<Outcome<AclUpsert>>(write =>
     {
         var known = sent.ID.Length > 0 ? write.Acl.BindingRules.Find(new TextKey(sent.ID)) : null;
         if (Check(write, sent, known) is { } error)
@@ -30,9 +31,14 @@ internal sealed class AclBindingRuleWriteService(StateStore store, Func<Guid> ne
             ModifyIndex = index,
         };
         rule = rule with { Hash = ACLHash.Of(rule) };
+        if (known is not null && ACLHash.IsSame(known.Hash, rule.Hash))
+        {
+            return new AclUpsert(known, index);
+        }
+
         write.Acl.BindingRules.Put(rule, index);
         write.Events.ACLBindingRule(EventType.ACLBindingRuleUpserted, rule);
-        return rule;
+        return new AclUpsert(rule, index);
     });
 
     /// <summary>Nomad: deleting a rule that does not exist fails, but increases the index.</summary>
@@ -76,6 +82,13 @@ internal sealed class AclBindingRuleWriteService(StateStore store, Func<Guid> ne
     private static ApiError? Check(WriteTransaction write, ACLBindingRule sent, ACLBindingRule? known)
     {
         var errors = ErrorsOf(sent).ToList();
+
+        // This is no part of ErrorsOf, because seeds and exports can have any selector.
+        if (sent.Selector.Length > 0 && !Filter.TryParse(sent.Selector, out _, out var reason))
+        {
+            errors.Add("selector is invalid: " + reason);
+        }
+
         if (errors.Count > 0)
         {
             return AclErrors.Invalid("binding rule", errors);

@@ -71,7 +71,10 @@ internal sealed class AclReadService(StateStore store, BlockingQuery blocking)
 
     public ValueTask<Outcome<RowResult>> FindAuthMethodAsync(string name, ReadOptions options, CancellationToken aborted) =>
         FoundAsync(
-            state => Find(state.AuthMethods, Schemas.AclAuthMethods, new TextKey(name)), options, StateTable.AclAuthMethods, aborted);
+            state => Find(state.AuthMethods, Schemas.AclAuthMethods, new TextKey(name), WriteAuthMethod),
+            options,
+            StateTable.AclAuthMethods,
+            aborted);
 
     public ValueTask<ListResult> BindingRulesAsync(ReadOptions options, CancellationToken aborted) =>
         RunAsync(
@@ -92,6 +95,8 @@ internal sealed class AclReadService(StateStore store, BlockingQuery blocking)
         caller.IsManagement || (caller.Token is { } token && TokenPolicies.HasRole(token, id));
 
     private static byte[] WritePolicy(ACLPolicy policy) => WireBytes.Of(policy with { RulesJSON = new ParsedRules(policy.Rules) });
+
+    private static byte[] WriteAuthMethod(ACLAuthMethod method) => WireBytes.Of(AclAuthMethodSecrets.Redact(method));
 
     /// <param name="write">Writes the record, or null to use the schema.</param>
     private static RowResult Find<TRecord>(

@@ -78,7 +78,7 @@ internal static class AclRoleEndpoints
         }
 
         return request.RequireAcl(out error) && request.AuthorizeInAuthoritativeRegion(Permission.Management, out error)
-            ? Response.Written(await writes.UpsertAsync(body.ToRole()), static role => role.ModifyIndex)
+            ? Response.Written(await writes.UpsertAsync(body.ToRole()), static written => written.Index)
             : error;
     }
 

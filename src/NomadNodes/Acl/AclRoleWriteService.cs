@@ -8,7 +8,7 @@ namespace NomadNodes.Acl;
 /// <summary>Creates, replaces and deletes roles.</summary>
 internal sealed class AclRoleWriteService(StateStore store, Func<Guid> newId)
 {
-    public Task<Outcome<ACLRole>> UpsertAsync(ACLRole sent) => store.WriteAsync<Outcome<ACLRole>>(write =>
+    public Task<Outcome<AclUpsert>> UpsertAsync(ACLRole sent) => store.WriteAsync<Outcome<AclUpsert>>(write =>
     {
         if (ErrorFor(write, sent) is { } error)
         {
@@ -24,9 +24,14 @@ internal sealed class AclRoleWriteService(StateStore store, Func<Guid> newId)
             CreateIndex = known?.CreateIndex ?? index,
             ModifyIndex = index,
         };
+        if (known is not null && ACLHash.IsSame(known.Hash, role.Hash))
+        {
+            return new AclUpsert(known, index);
+        }
+
         write.Acl.Roles.Put(role, index);
         write.Events.ACLRole(EventType.ACLRoleUpserted, role);
-        return role;
+        return new AclUpsert(role, index);
     });
 
     public Task<Outcome<ulong>> DeleteAsync(string id) => store.WriteAsync<Outcome<ulong>>(write =>

@@ -76,7 +76,8 @@ internal static class AclTokenDocs
 
     public static readonly EndpointDoc CreateOneTime = new("Create a one-time token")
     {
-        Description = "The one-time token can be exchanged for the caller's token once, within 10 minutes.",
+        Description = "The one-time token can be exchanged for the caller's token once, within 10 minutes. "
+            + "It replaces the caller's earlier one-time token.",
         Responses =
         [
             ResponseDoc.Written("The one-time token.", """

@@ -10,9 +10,18 @@ internal sealed class OneTimeTokens(StateStore store, Func<Guid> newId)
 {
     private const long Life = 10 * GoDuration.Minute;
 
+    /// <summary>Nomad: a token has at most one one-time token, so an earlier one becomes invalid.</summary>
     public Task<OneTimeToken> CreateAsync(ACLToken token) => store.WriteAsync(write =>
     {
         var index = write.NextIndex();
+        foreach (var earlier in write.Acl.OneTimeTokens.Rows().Records())
+        {
+            if (earlier.AccessorID == token.AccessorID)
+            {
+                write.Acl.OneTimeTokens.Remove(UuidKey.Of(earlier.OneTimeSecretID), index);
+            }
+        }
+
         var created = new OneTimeToken
         {
             OneTimeSecretID = newId().ToString("D"),

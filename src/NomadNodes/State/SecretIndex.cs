@@ -12,11 +12,11 @@ internal sealed class SecretIndex
 {
     private const int DigestBytes = 32;
 
-    private static readonly SecretIndex Empty = new(SortedTree<UuidKey, Accessor>.Empty);
+    private static readonly SecretIndex Empty = new(SortedTree<UuidKey, Owners>.Empty);
 
-    private readonly SortedTree<UuidKey, Accessor> _accessors;
+    private readonly SortedTree<UuidKey, Owners> _owners;
 
-    private SecretIndex(SortedTree<UuidKey, Accessor> accessors) => _accessors = accessors;
+    private SecretIndex(SortedTree<UuidKey, Owners> owners) => _owners = owners;
 
     public static SecretIndex Of(Table<UuidKey, ACLToken> tokens) => tokens.Count == 0
         ? Empty
@@ -25,30 +25,35 @@ internal sealed class SecretIndex
     /// <summary>Returns the index after changes of tokens.</summary>
     public SecretIndex With(IEnumerable<(ACLToken? Before, ACLToken? After)> changes)
     {
-        var accessors = _accessors.Edit();
-        // All removals come first, because a secret can move from one token to another.
-        var all = changes.ToList();
-        foreach (var (before, _) in all)
+        var owners = _owners.Edit();
+        foreach (var (before, after) in changes)
         {
             if (before is not null)
             {
-                accessors.Remove(DigestOf(before.SecretID));
+                var digest = DigestOf(before.SecretID);
+                var others = Array.FindAll(owners.Find(digest)?.Tokens ?? [], token => token.AccessorID != before.AccessorID);
+                if (others.Length == 0)
+                {
+                    owners.Remove(digest);
+                }
+                else
+                {
+                    owners.Set(digest, new Owners(others));
+                }
             }
-        }
 
-        foreach (var (_, after) in all)
-        {
             if (after is not null)
             {
-                accessors.Set(DigestOf(after.SecretID), new Accessor(UuidKey.Of(after.AccessorID)));
+                var digest = DigestOf(after.SecretID);
+                owners.Set(digest, new Owners([.. owners.Find(digest)?.Tokens ?? [], after]));
             }
         }
 
-        return new SecretIndex(accessors.ToTree());
+        return new SecretIndex(owners.ToTree());
     }
 
-    /// <summary>Gets the accessor ID of the token with a secret. Secrets are UUIDs, so letter case is ignored.</summary>
-    public UuidKey? Find(ReadOnlySpan<char> secret) => _accessors.Count == 0 ? null : _accessors.Find(DigestOf(secret))?.Id;
+    /// <summary>Gets the accessor ID of the newest token with a secret. Secrets are UUIDs, so letter case is ignored.</summary>
+    public UuidKey? Find(ReadOnlySpan<char> secret) => _owners.Count == 0 ? null : _owners.Find(DigestOf(secret))?.Newest;
 
     private static UuidKey DigestOf(ReadOnlySpan<char> secret)
     {
@@ -60,8 +65,11 @@ internal sealed class SecretIndex
         return UuidKey.FromBytes(digest[..UuidKey.ByteCount]);
     }
 
-    private sealed record Accessor(UuidKey Id) : ITreeRow
+    /// <summary>The tokens with one secret. There can be several, because an upload and a bootstrap choose their secret.</summary>
+    private sealed record Owners(ACLToken[] Tokens) : ITreeRow
     {
+        public UuidKey Newest { get; } = UuidKey.Of(Tokens.MaxBy(token => token.CreateIndex)!.AccessorID);
+
         public int Weight => 0;
 
         // The index is never sent as a list.

@@ -8,11 +8,48 @@ namespace NomadNodes.Tests.Acl;
 /// <summary>Cases of tokens that the recordings do not cover.</summary>
 public sealed class AclTokensApiTests : IAsyncLifetime
 {
+    private const string FirstAccessor = "acce5502-0000-4000-8000-000000000001";
+    private const string SecondAccessor = "acce5502-0000-4000-8000-000000000002";
+
     private readonly AclServer _server = new();
 
     public Task InitializeAsync() => _server.InitializeAsync();
 
     public Task DisposeAsync() => _server.DisposeAsync();
+
+    [Theory]
+    [InlineData(FirstAccessor, SecondAccessor)]
+    [InlineData(SecondAccessor, FirstAccessor)]
+    public async Task Token_OutlivesAnotherWithItsSecret(string deleted, string remaining)
+    {
+        const string Secret = "5ec4e7a0-0000-4000-8000-000000000002";
+        foreach (var accessor in new[] { FirstAccessor, SecondAccessor })
+        {
+            var token = $$"""{"AccessorID": "{{accessor}}", "SecretID": "{{Secret}}", "Type": "client", "Policies": ["p"]}""";
+            await _server.SendOkAsync("PUT", "/v1/acl/token", token);
+        }
+
+        await _server.SendOkAsync("DELETE", "/v1/acl/token/" + deleted);
+
+        var self = await _server.SendOkAsync("GET", "/v1/acl/token/self", token: Secret);
+        Assert.Equal(remaining, self.GetProperty("AccessorID").GetString());
+    }
+
+    [Theory]
+    [InlineData("", "Invalid variable policy: no variable paths in namespace a")]
+    [InlineData("""path "" { capabilities = ["read"] }""", "Invalid missing variable path in namespace a")]
+    [InlineData(
+        """path "/app/*" { capabilities = ["read"] }""",
+        """Invalid variable path "/app/*" in namespace a: cannot start with a leading '/'`""")]
+    public async Task Policy_NeedsValidVariablePaths(string paths, string error)
+    {
+        var policy = JsonSerializer.Serialize(new { Name = "p", Rules = $$"""namespace "a" { variables { {{paths}} } }""" });
+
+        var (status, text) = await _server.SendAsync("PUT", "/v1/acl/policy/p", policy);
+
+        Assert.Equal(HttpStatusCode.BadRequest, status);
+        Assert.Equal($"policy 0 invalid: 1 error occurred:\n\t* failed to parse rules: {error}\n\n", text);
+    }
 
     [Theory]
     [InlineData(

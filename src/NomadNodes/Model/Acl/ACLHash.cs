@@ -50,6 +50,9 @@ internal static class ACLHash
         return Of(text);
     }
 
+    /// <summary>Gets whether a write leaves an object as it is.</summary>
+    internal static bool IsSame(byte[]? known, byte[]? sent) => known.AsSpan().SequenceEqual(sent);
+
     /// <summary>Nomad: single values come first, then the leeways, the lists and the maps.</summary>
     private static void Append(StringBuilder text, ACLAuthMethodConfig config)
     {
