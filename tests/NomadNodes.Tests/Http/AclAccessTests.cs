@@ -147,7 +147,7 @@ public sealed class AclAccessTests : IAsyncLifetime
             "Missing job task groups",
             (await _server.SendAsync("PUT", "/v1/jobs", """{"Job": {"ID": "web"}}""", token)).Text,
             StringComparison.Ordinal);
-        Assert.Equal("Permission denied", (await _server.SendAsync("PUT", "/v1/jobs", Job, token: null)).Text);
+        Assert.Equal(refused, await _server.SendAsync("PUT", "/v1/jobs", Job, token: null));
         await _server.SendOkAsync("PUT", "/v1/jobs", Job);
         await _server.SendOkAsync("DELETE", "/v1/job/web", token: token);
 
