@@ -135,6 +135,17 @@ internal static class ScriptJudge
             return Fail($"{exit}, and {trouble}");
         }
 
+        // A script that is not meant to run twice is excused only for what it also does after the clean run.
+        if (HarmOf(second, excuse: cleanSecond) is { } harm)
+        {
+            return Fail($"{exit}, and a second start {harm}");
+        }
+
+        if (second.Mistakes.Except(cleanSecond.Mistakes).ToList() is [_, ..] mistakes)
+        {
+            return Fail($"{exit}, and a second start got {List(mistakes)}");
+        }
+
         // A script can refuse work that is done. It then does so after the clean run, too.
         if (second.Code != 0 && second.HungAfter is null && cleanSecond.Code == 0)
         {
@@ -169,9 +180,10 @@ internal static class ScriptJudge
         : second.Mistakes.Count > 0 ? $"a second start got {List(second.Mistakes)}"
         : null;
 
-    private static string? HarmOf(ScriptEnd end) =>
-        end.LostWork is { } warning ? $"terminated a machine or purged a node that ran jobs: {warning}"
-        : end.HungAfter is { } limit ? $"hangs: it has not ended within {DurationText.Of(limit)} of real time"
+    /// <param name="excuse">Another start, whose kinds of harm do not count.</param>
+    private static string? HarmOf(ScriptEnd end, ScriptEnd? excuse = null) =>
+        end.LostWork is { } warning && excuse?.LostWork is null ? $"terminated a machine or purged a node that ran jobs: {warning}"
+        : end.HungAfter is { } limit && excuse?.HungAfter is null ? $"hangs: it has not ended within {DurationText.Of(limit)} of real time"
         : null;
 
     private static List<string> Outages(ScriptEnd end, ScriptEnd clean) =>

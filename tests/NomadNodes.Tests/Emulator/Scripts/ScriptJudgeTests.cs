@@ -6,6 +6,8 @@ public sealed class ScriptJudgeTests
 {
     private const string Outage = "stopped all allocations of the group g of the job shop (the clean run kept 2)";
     private const string SecondError = "a second start exited with 3, although it exits with 0 after the clean run";
+    private const string SecondHarm = "a second start terminated a machine or purged a node that ran jobs: a was busy";
+    private const string SecondHang = "a second start hangs: it has not ended within 9s of real time";
     private const string Six = "the group g of the job prod/shop has the count 6 (the clean run left 5)";
 
     private static readonly NodePicture A = new("a", "web", "ready", "eligible");
@@ -92,12 +94,13 @@ public sealed class ScriptJudgeTests
     [InlineData("error", "done", "b closed", null, "NeedsCleanSecondStart")]
     [InlineData("error", "done", "b closed", "error", "Failed exited with 3, and after a second start, b is still ineligible")]
     [InlineData("idle", "done", "hint", "done", "Failed exited with 0 without a change, and a second start got unread-page")]
-    [InlineData(
-        "error",
-        "done",
-        "harm",
-        "done",
-        "Failed exited with 3, and a second start terminated a machine or purged a node that ran jobs: a was busy")]
+    [InlineData("error", "done", "harm", "done", $"Failed exited with 3, and {SecondHarm}")]
+    [InlineData("error", "done", "harm", "b gone", $"Failed exited with 3, and {SecondHarm}")]
+    [InlineData("error", "done", "harm", "hang", $"Failed exited with 3, and {SecondHarm}")]
+    [InlineData("error", "done", "hang", "b gone", $"Failed exited with 3, and {SecondHang}")]
+    [InlineData("error", "done", "hang", "harm", $"Failed exited with 3, and {SecondHang}")]
+    [InlineData("error", "done", "hint", "b gone", "Failed exited with 3, and a second start got unread-page")]
+    [InlineData("error", "done", "hint", "hint", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
     [InlineData("error, b closed", "done", "b closed", "b gone", "NotTested exited with 3, and b is still ineligible")]
     [InlineData("error", "done", "harm", "harm", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
     [InlineData("error", "done", "hang", "hang", "NotTested exited with 3, and left the nodes and pools as the clean run does")]
