@@ -77,8 +77,8 @@ internal static class WarningDocs
               namespace and `prefix` include the object. A list with a `filter` counts only for a node that matches the filter. The server
               withdraws the hint when your service reads the object again without `stale`, or sends a blocking query for the same path. Your
               service must do so before it changes that object, or another object of that list.
-            * `left-ineligible`: The hint applies only if the node was eligible before its drain. The server withdraws the hint when the
-              eligibility of the node is set, or when the node drains again, goes down, is turned off or is removed.
+            * `left-ineligible`: The hint applies only if the node was eligible before its drain, or had this hint. The server withdraws
+              the hint when the eligibility of the node is set, or when the node drains again, goes down, is turned off or is removed.
             * `deadline-moved`: Your service sends the same drain a third time after two successful requests, and the deadline has moved by
               at least one second.
             * `purged-while-alive`: The purged node is neither down nor disconnected, its machine is not off, and its heartbeats have not

@@ -15,7 +15,7 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
     // The requests in progress that have no MarkEligible. A write sees only false, whether or not the client has sent it.
     private readonly ConditionalWeakTable<WriteCause, object?> _withoutMember = [];
 
-    // The draining nodes that were ineligible before their drain.
+    // The draining nodes that were ineligible on purpose before their drain.
     private HashSet<UuidKey> _cordoned = [];
     private Dictionary<UuidKey, ProvisionalHint> _hints = [];
 
@@ -104,6 +104,7 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
     private void OnNodeChanged(WriteCause? request, Node before, Node? after)
     {
         var id = UuidKey.Of(before.ID);
+        var hadHint = _hints.ContainsKey(id);
         if (!IsLeftIneligible(after))
         {
             Withdraw(id);
@@ -111,7 +112,7 @@ internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore s
 
         if (after?.DrainStrategy is not null)
         {
-            if (before is { DrainStrategy: null, SchedulingEligibility: NodeEligibility.Ineligible })
+            if (!hadHint && before is { DrainStrategy: null, SchedulingEligibility: NodeEligibility.Ineligible })
             {
                 _cordoned.Add(id);
             }
