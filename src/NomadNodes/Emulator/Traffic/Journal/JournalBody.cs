@@ -38,9 +38,19 @@ internal sealed class JournalBody
         }
 
         using var document = TryParse(out var parsed) ? parsed : null;
+        if (document is null)
+        {
+            return BodyValue.Absent;
+        }
+
         try
         {
-            return document is not null && pointer.FindOrNull(document.RootElement) is { } found ? BodyValue.Of(found) : BodyValue.Absent;
+            if (pointer.FindOrNull(document.RootElement) is { } found)
+            {
+                return BodyValue.Of(found);
+            }
+
+            return pointer.ParentsIn(document.RootElement).Any(SecretBody.IsRedacted) ? BodyValue.Unknown : BodyValue.Absent;
         }
         catch (InvalidOperationException)
         {

@@ -30,10 +30,18 @@ internal sealed class JsonPointer
 
     public IReadOnlyList<string> Steps => _steps;
 
-    public JsonElement? FindOrNull(JsonElement root)
+    public JsonElement? FindOrNull(JsonElement root) => FindOrNull(root, _steps.Length);
+
+    /// <summary>Gets the values on the way to the pointer's value, without the root and that value itself.</summary>
+    public IEnumerable<JsonElement> ParentsIn(JsonElement root) =>
+        Enumerable.Range(0, _steps.Length).Skip(1).Select(steps => FindOrNull(root, steps)).OfType<JsonElement>();
+
+    public override string ToString() => _text.Length == 0 ? "a JSON value" : _text;
+
+    private JsonElement? FindOrNull(JsonElement root, int steps)
     {
         var at = root;
-        foreach (var step in _steps)
+        foreach (var step in _steps.AsSpan(0, steps))
         {
             if (Below(at, step) is not { } next)
             {
@@ -45,8 +53,6 @@ internal sealed class JsonPointer
 
         return at;
     }
-
-    public override string ToString() => _text.Length == 0 ? "a JSON value" : _text;
 
     private static JsonElement? Below(JsonElement at, string step) => at.ValueKind switch
     {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Http;
 
 namespace NomadNodes.Emulator;
 
@@ -23,10 +24,10 @@ internal static class PartialJson
                 }
             }
 
-            var rest = start[(int)reader.BytesConsumed..].Trim(" \t\r\n,"u8).Length;
+            var rest = start[(int)reader.BytesConsumed..].Trim(" \t\r\n,"u8);
             return reader.Read() && JsonDocument.TryParseValue(ref reader, out var document)
                 ? TextOf(document)
-                : new BodyValue(Exists: rest > 0 ? true : null, Text: null, CutLength: rest);
+                : new BodyValue(Exists: rest.IsEmpty ? null : true, Text: null, CutLength: rest.Length - rest.CountAny(" \t\r\n"u8));
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
@@ -39,6 +40,7 @@ internal static class PartialJson
     {
         JsonTokenType.StartObject => MoveToMember(ref reader, step),
         JsonTokenType.StartArray when JsonPointer.IndexOf(step) is { } index => MoveToElement(ref reader, index),
+        JsonTokenType.String when reader.CurrentDepth > 0 && reader.ValueTextEquals(SecretNames.Redacted) => BodyValue.Unknown,
         _ => BodyValue.Absent,
     };
 
@@ -101,7 +103,7 @@ internal static class PartialJson
 /// <summary>What a recorded body has at a JSON pointer.</summary>
 /// <param name="Exists">Whether there is a value, or null if that is in the part that was not stored.</param>
 /// <param name="Text">The value as a string or as JSON text, or null if it is not known.</param>
-/// <param name="CutLength">For a value whose end was not stored, the number of bytes that were.</param>
+/// <param name="CutLength">For a value whose end was not stored, the number of bytes that were, without white space.</param>
 internal readonly record struct BodyValue(bool? Exists, string? Text, int? CutLength = null)
 {
     // The length of an escape such as \u00fc.
@@ -111,11 +113,14 @@ internal readonly record struct BodyValue(bool? Exists, string? Text, int? CutLe
 
     public static BodyValue Unknown => new(null, null);
 
+    private bool IsObjectOrArray { get; init; }
+
     public static BodyValue Of(JsonElement value)
     {
         try
         {
-            return new BodyValue(true, JsonPointer.TextOf(value));
+            var isObjectOrArray = value.ValueKind is JsonValueKind.Object or JsonValueKind.Array;
+            return new BodyValue(true, JsonPointer.TextOf(value)) { IsObjectOrArray = isObjectOrArray };
         }
         catch (InvalidOperationException)
         {
@@ -133,11 +138,16 @@ internal readonly record struct BodyValue(bool? Exists, string? Text, int? CutLe
             return Exists;
         }
 
-        if (CutLength is not { } length)
+        if (CutLength is { } length)
         {
-            return Text == wanted;
+            return length > (wanted.Length * LongestCharacter) + 1 ? false : null;
         }
 
-        return length > (wanted.Length * LongestCharacter) + 1 ? false : null;
+        if (Text == wanted)
+        {
+            return true;
+        }
+
+        return IsObjectOrArray ? BodyComparison.AreEqual(Text!, wanted) : false;
     }
 }

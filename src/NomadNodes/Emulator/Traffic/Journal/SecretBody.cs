@@ -31,6 +31,8 @@ internal static class SecretBody
         }
     }
 
+    public static bool IsRedacted(JsonElement value) => value.ValueKind is JsonValueKind.String && value.ValueEquals(SecretNames.Redacted);
+
     private static ReadOnlyMemory<byte> Rewrite(ReadOnlyMemory<byte> body, bool isCut)
     {
         var reader = new Utf8JsonReader(body.Span, !isCut, new JsonReaderState(JournalBody.Json));
