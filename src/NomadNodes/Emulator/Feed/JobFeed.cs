@@ -87,11 +87,11 @@ internal sealed class JobFeed
             groups.Sum(group => group.Queued),
             groups.Sum(group => group.Failed + group.Lost),
             job.NodePool,
-            CountMissing(job, summary),
+            CountMissing(state, job, summary),
             waitsFor);
     }
 
-    private static long CountMissing(Job job, IReadOnlyDictionary<string, TaskGroupSummary>? summary)
+    private static long CountMissing(Snapshot state, Job job, IReadOnlyDictionary<string, TaskGroupSummary>? summary)
     {
         if (job.Stop || job.IsLaunchedLater)
         {
@@ -103,17 +103,24 @@ internal sealed class JobFeed
             return summary?.Values.Sum(group => group.Queued + group.Starting) ?? 0;
         }
 
-        return job.TaskGroups?.Sum(group => CountMissing(job, group, summary?.GetValueOrDefault(group.Name))) ?? 0;
+        return job.TaskGroups?.Sum(group => CountMissing(state, job, group, summary?.GetValueOrDefault(group.Name))) ?? 0;
     }
 
-    private static long CountMissing(Job job, TaskGroup group, TaskGroupSummary? summary)
+    private static long CountMissing(Snapshot state, Job job, TaskGroup group, TaskGroupSummary? summary)
     {
         if (summary is null)
         {
             return group.Count;
         }
 
-        var finished = job.Type == JobType.Batch ? summary.Complete : 0;
-        return Math.Max(0, group.Count - summary.Running - finished);
+        if (job.Type != JobType.Batch)
+        {
+            return Math.Max(0, group.Count - summary.Running);
+        }
+
+        // The summary also counts the completed allocations of earlier versions.
+        var finished = state.AllocsOfJob(new JobKey(job.Namespace, job.ID)).Count(alloc =>
+            alloc.TaskGroup == group.Name && alloc.ClientStatus == AllocClientStatus.Complete && !JobWaits.IsOfEarlierRun(job, alloc));
+        return Math.Max(summary.Queued + summary.Starting, group.Count - summary.Running - finished);
     }
 }

@@ -173,6 +173,30 @@ public sealed class FeedTests : ServerTest
         Assert.Equal((0, 0), (job.GetProperty("Running").GetInt32(), job.GetProperty("Missing").GetInt32()));
     }
 
+    [Theory]
+    [InlineData(""", "Constraints": [{"LTarget": "${node.class}", "RTarget": "none", "Operand": "="}]""", "1 node evaluated")]
+    [InlineData(""", "Priority": 60, "Reschedule": {"Attempts": 0}""", "2 failed")]
+    public async Task BatchJob_MissesWhatOnlyAnEarlierVersionHasCompleted(string change, string reason)
+    {
+        await AddNodeAsync(TestServer.NodeId);
+        await RunJobAsync("report", "batch", count: 2);
+        await ReportAsync("complete");
+        await RunJobAsync("report", "batch", count: 2, change);
+        await ReportAsync("failed");
+
+        var job = Row(await ReadEverythingAsync(), "Jobs", "ID", "report");
+
+        Assert.Equal(2, job.GetProperty("Missing").GetInt32());
+        Assert.StartsWith($"report: 0 of 2 placed; {reason}", job.GetProperty("WaitsFor")[0].GetString(), StringComparison.Ordinal);
+
+        async Task ReportAsync(string status)
+        {
+            var step = $$"""{"Step": "set", "Job": "report", "ClientStatus": "{{status}}"}""";
+            await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/client", step);
+            await AdvanceAsync("0s");
+        }
+    }
+
     [Fact]
     public async Task LargeCluster_ArrivesInSeveralLines()
     {
