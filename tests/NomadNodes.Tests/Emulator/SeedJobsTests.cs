@@ -31,6 +31,19 @@ public sealed class SeedJobsTests : ServerTest
                 (await Server.SendOkAsync("GET", "/v1/job/web/evaluations")).EnumerateArray()).GetProperty("Status").GetString());
     }
 
+    [Theory]
+    [InlineData("""{"Count": 1, "NodePool": "web"}""")]
+    [InlineData("""{"Count": 1, "Template": {"NodePool": "web"}}""")]
+    public async Task Job_CanBeInThePoolOfTheFleet(string fleet)
+    {
+        await Server.SendOkAsync(
+            "PUT", "/_emulator/state", $$"""{"Fleet": {{fleet}}, "Jobs": [{"ID": "web", "NodePool": "web", "TaskGroups": {{Group}}}]}""");
+
+        await Server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "0s"}""");
+
+        Assert.Single((await Server.SendOkAsync("GET", "/v1/job/web/allocations")).EnumerateArray());
+    }
+
     [Fact]
     public async Task Job_IsScheduled_IfTheSeedHasNoAllocationsOfIt()
     {

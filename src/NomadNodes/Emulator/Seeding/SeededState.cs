@@ -85,6 +85,12 @@ internal static class SeededState
     public static Variable WithNamespace(Variable variable) =>
         variable.Namespace.Length > 0 ? variable : variable with { Namespace = Namespace.Default };
 
+    public static Node TemplateOf(SeedFleet fleet)
+    {
+        var template = fleet.Template ?? new Node();
+        return fleet.NodePool.Length == 0 ? template : template with { NodePool = fleet.NodePool };
+    }
+
     private static bool IsFilled(StateDocument document, int position) => document.Fills?[position] ?? document.Fill is true;
 
     private static IEnumerable<Node> FleetOf(SeedFleet? fleet, Func<Guid> newId, ServerSettings settings)
@@ -94,8 +100,7 @@ internal static class SeededState
             return [];
         }
 
-        var template = fleet.Template ?? new Node();
-        template = fleet.NodePool.Length == 0 ? template : template with { NodePool = fleet.NodePool };
+        var template = TemplateOf(fleet);
         return Enumerable.Range(1, fleet.Count)
             .Select(number => FleetNames.Create(number, template, newId, settings.Agent.Release, settings.Integrations));
     }
