@@ -7,6 +7,21 @@ namespace NomadNodes.Testing.Tests.Handles;
 
 public sealed class NodesHandleTests
 {
+    [Fact]
+    public async Task ScaleAsync_KeepsAPurgedNodeFromJoiningAgain()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.RejoinAfterPurge) = (ClockMode.Manual, true));
+        await nomad.Nodes.ScaleAsync(3);
+        var first = Assert.Single(await nomad.Nodes.ListAsync("""Name == "fleet-00001" """));
+        using var http = nomad.CreateClient();
+        using var purge = await http.PostAsync($"/v1/node/{first.ID}/purge", null);
+
+        await nomad.Nodes.ScaleAsync(2);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(5));
+
+        Assert.Equal(["fleet-00002", "fleet-00003"], (await nomad.Nodes.ListAsync()).Select(node => node.Name).Order());
+    }
+
     private const string Unknown = "00000000-1111-2222-3333-444444444444";
 
     [Theory]

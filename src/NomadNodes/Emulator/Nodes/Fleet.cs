@@ -23,11 +23,12 @@ internal sealed class Fleet(StateStore store, NodeAgentStates agents, NodeEvalua
         // The agents are read first, so that a node that joins in the meantime is not missed.
         var absent = NumbersOf(agents.AbsentNodes);
         var existing = NumbersOf(Tables.RecordsOf(store.Current.Nodes));
-        var newNodes = Enumerable.Range(1, plan.Count)
-            .Where(number => !existing.Contains(number) && !(absent.Contains(number) && IsBooting(FleetNames.IdOf(number))))
-            .Select(number => Create(plan, number, random.NewId()))
-            .ToList();
-        var surplus = existing.Union(absent).Where(number => number > plan.Count).Order().Select(FleetNames.IdOf).ToList();
+        var members = existing.Union(absent.Where(number => IsBooting(FleetNames.IdOf(number)))).ToHashSet();
+        var kept = members.Order().Take(plan.Count).ToList();
+        var missing = Enumerable.Range(1, plan.Count).Except(members).Take(plan.Count - kept.Count).ToList();
+        var newNodes = missing.ConvertAll(number => Create(plan, number, random.NewId()));
+        // The agent of a purged node is surplus too, or it would register its node again.
+        var surplus = existing.Union(absent).Except(kept).Except(missing).Order().Select(FleetNames.IdOf).ToList();
         return await store.WriteAsync(write => Change(write, plan, newNodes, surplus));
     }
 

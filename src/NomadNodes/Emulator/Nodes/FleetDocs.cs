@@ -21,8 +21,8 @@ internal static class FleetDocs
         "Count: -1 is not a whole number between 0 and 100000.") with
     {
         Details = """
-            * `Count` is between 0 and 100,000. The nodes are numbered from 1. Each new node gets a separate index, and the removed nodes
-              share one.
+            * `Count` is between 0 and 100,000. The nodes are numbered from 1, and a new node gets the lowest free number. The numbers
+              can have gaps. Each new node gets a separate index, and the removed nodes share one.
             * A new node is a copy of `Template`, with the values that `Fill` adds. It is `ready`, unless the template has another status.
               The template cannot have an `ID` or a `SecretID`.
             * The name of a node consists of the name of the template, or `fleet`, and its number, as in `fleet-00017`. The ID is derived
