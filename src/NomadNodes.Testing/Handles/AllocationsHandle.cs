@@ -72,10 +72,23 @@ public sealed class AllocationsHandle
     public Task<ulong> StopAsync(string nodeId, CancellationToken cancellationToken = default) =>
         MoveAsync(nodeId, new JsonObject { ["Step"] = "stop" }, cancellationToken);
 
-    /// <summary>Makes the node's client report a status for all allocations of a job that have not ended.</summary>
+    /// <summary>
+    /// Makes the node's client report a status for all allocations of a job that have not ended. The job is the one in the namespace
+    /// <c>default</c>. If that has no such job, it is the node's only job with that ID.
+    /// </summary>
     /// <returns>The index of the write, or 0 if nothing changed.</returns>
     public Task<ulong> SetStatusAsync(string nodeId, string jobId, string clientStatus, CancellationToken cancellationToken = default) =>
         MoveAsync(nodeId, new JsonObject { ["Step"] = "set", ["Job"] = jobId, ["ClientStatus"] = clientStatus }, cancellationToken);
+
+    /// <summary>Makes the node's client report a status for all allocations of a job in a namespace that have not ended.</summary>
+    /// <returns>The index of the write, or 0 if nothing changed.</returns>
+    public Task<ulong> SetStatusAsync(
+        string nodeId, string jobId, string clientStatus, string @namespace, CancellationToken cancellationToken = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(@namespace);
+        var move = new JsonObject { ["Step"] = "set", ["Job"] = jobId, ["Namespace"] = @namespace, ["ClientStatus"] = clientStatus };
+        return MoveAsync(nodeId, move, cancellationToken);
+    }
 
     /// <summary>Waits until an allocation meets a condition.</summary>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>

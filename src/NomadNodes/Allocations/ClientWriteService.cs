@@ -47,10 +47,12 @@ internal sealed class ClientWriteService(StateStore store, Func<Guid> newId)
     /// reports the final status.
     /// </summary>
     /// <param name="node">The ID of the node.</param>
-    /// <param name="jobId">The ID of the job, in any namespace.</param>
+    /// <param name="jobId">The ID of the job.</param>
     /// <param name="status">A value of <see cref="AllocClientStatus"/>.</param>
-    public Task<Outcome<ulong>> SetAsync(UuidKey node, string jobId, string status) => WriteAsync(node, (write, key) => Updates(
-        write, key, alloc => alloc.JobID == jobId && !alloc.IsOverForClient, status));
+    /// <param name="ns">The namespace of the job.</param>
+    public Task<Outcome<ulong>> SetAsync(UuidKey node, string jobId, string status, string ns = Namespace.Default) =>
+        WriteAsync(node, (write, key) => Updates(
+            write, key, alloc => alloc.JobID == jobId && alloc.Namespace == ns && !alloc.IsOverForClient, status));
 
     private static List<ClientUpdate> Updates(
         WriteTransaction write, UuidKey node, Func<Allocation, bool> concerns, string status, Func<Allocation, bool?>? healthOf = null)

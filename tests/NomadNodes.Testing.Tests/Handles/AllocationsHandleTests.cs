@@ -45,6 +45,23 @@ public sealed class AllocationsHandleTests
     }
 
     [Fact]
+    public async Task SetStatusAsync_FindsAJobOutsideOfTheDefaultNamespace_IfItIsTheOnlyOne()
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+            (o.Clock, o.SeedDocument) = (ClockMode.Manual, """{"Namespaces": [{"Name": "a"}, {"Name": "b"}]}"""));
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web", build: j => j.InNamespace("a"));
+        await nomad.Jobs.RunAsync("web", build: j => j.InNamespace("b"));
+        await nomad.Jobs.RunAsync("db", build: j => j.InNamespace("b"));
+
+        await nomad.Allocations.SetStatusAsync(node.ID, "db", "failed");
+        var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Allocations.SetStatusAsync(node.ID, "web", "failed"));
+
+        Assert.Equal("db", Assert.Single(await nomad.Allocations.ListAsync("ClientStatus == failed")).JobID);
+        Assert.Equal(["Namespace: is missing. The node has jobs with this ID in a and b."], error.Errors);
+    }
+
+    [Fact]
     public async Task PlaceAsync_TakesWholeJobs()
     {
         await using var nomad = await NomadServer.StartAsync();

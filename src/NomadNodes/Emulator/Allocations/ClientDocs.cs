@@ -20,6 +20,9 @@ internal static class ClientDocs
             * `stop` completes the allocations that Nomad has marked to stop.
             * `set` reports the `ClientStatus` for all allocations of the `Job` on the node that have not finished, and for its lost
               allocations. The status is `pending`, `running`, `complete`, `failed`, `lost` or `unknown`. This step reports no health.
+
+            `Namespace` selects the job's namespace. Without it, `Job` is the job in `default`. If `default` has no such job, it is the
+            node's only job with that ID.
             """,
     };
 }

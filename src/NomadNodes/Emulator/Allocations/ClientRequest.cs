@@ -25,6 +25,8 @@ internal sealed class ClientRequest : IControlRequest<ClientRequest>
 
     public string? Job { get; set; }
 
+    public string? Namespace { get; set; }
+
     [JsonConverter(typeof(StatusConverter))]
     public string? ClientStatus { get; set; }
 
@@ -48,6 +50,7 @@ internal sealed class ClientRequest : IControlRequest<ClientRequest>
             }).Otherwise(() =>
             {
                 RuleFor(request => request.Job).Null().WithMessage("Job: is only valid with the step set. Leave it out.");
+                RuleFor(request => request.Namespace).Null().WithMessage("Namespace: is only valid with the step set. Leave it out.");
                 RuleFor(request => request.ClientStatus).Null().WithMessage("ClientStatus: is only valid with the step set. Leave it out.");
             });
         }
