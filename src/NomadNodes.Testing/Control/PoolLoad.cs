@@ -11,6 +11,7 @@ namespace NomadNodes.Testing.Control;
 /// </summary>
 internal sealed class PoolLoad
 {
+    private const string Batch = "batch";
     private const string Complete = "complete";
 
     private readonly ServerLink _link;
@@ -24,21 +25,26 @@ internal sealed class PoolLoad
         _job = job;
     }
 
-    /// <summary>Ends the allocations of earlier changes.</summary>
+    /// <summary>Ends the jobs and allocations of earlier changes.</summary>
     public static async Task<PoolLoad> ReleaseAsync(ServerLink link, string pool, CancellationToken cancellationToken)
     {
         var prefix = $"load-{pool}-";
-        var allocations = new AllocationsHandle(link);
-        var earlier = (await allocations.ListAsync(cancellationToken: cancellationToken))
-            .Where(one => one.JobID.StartsWith(prefix, StringComparison.Ordinal))
+        var (jobs, allocations) = (new JobsHandle(link), new AllocationsHandle(link));
+        var numbered = (await jobs.ListAsync(@namespace: "default", cancellationToken: cancellationToken))
+            .Where(job => NumberOf(job.ID, prefix) > 0)
             .ToList();
-        foreach (var one in earlier.Where(one => one.ClientStatus == "running"))
+        foreach (var job in numbered.Where(job => job.Type == Batch && job.NodePool == pool && job.Status != "dead"))
         {
-            await allocations.SetStatusAsync(one.NodeID, one.JobID, Complete, cancellationToken);
+            // The replacement of a lost allocation can wait for room, so the job must stop before its allocations end.
+            await jobs.StopAsync(job.ID, cancellationToken: cancellationToken);
+            var earlier = await jobs.AllocationsAsync(job.ID, cancellationToken: cancellationToken);
+            foreach (var node in earlier.Where(one => one.ClientStatus == "running").Select(one => one.NodeID).Distinct())
+            {
+                await allocations.SetStatusAsync(node, job.ID, Complete, cancellationToken);
+            }
         }
 
-        var number = earlier.Select(one => int.Parse(one.JobID.AsSpan(prefix.Length), CultureInfo.InvariantCulture)).DefaultIfEmpty().Max()
-            + 1;
+        var number = numbered.Select(job => NumberOf(job.ID, prefix)).DefaultIfEmpty().Max() + 1;
         return new PoolLoad(link, pool, string.Create(CultureInfo.InvariantCulture, $"{prefix}{number}"));
     }
 
@@ -62,6 +68,13 @@ internal sealed class PoolLoad
         return await new AllocationsHandle(_link).PlaceAsync(new JsonArray([.. requests]), cancellationToken);
     }
 
+    /// <summary>Returns 0 for any other ID, such as that of the load in a pool whose name begins alike.</summary>
+    private static int NumberOf(string jobId, string prefix) =>
+        jobId.StartsWith(prefix, StringComparison.Ordinal)
+        && int.TryParse(jobId.AsSpan(prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : 0;
+
     private static long CpuOf(NomadNodeStub node) =>
         node.Other.TryGetValue("NodeResources", out var resources) && resources.ValueKind is System.Text.Json.JsonValueKind.Object
             ? resources.GetProperty("Cpu").GetProperty("CpuShares").GetInt64()
@@ -72,7 +85,7 @@ internal sealed class PoolLoad
     private JsonObject CreateJob(IEnumerable<KeyValuePair<int, int>> counts) => new()
     {
         ["ID"] = _job,
-        ["Type"] = "batch",
+        ["Type"] = Batch,
         ["NodePool"] = _pool,
         ["Datacenters"] = new JsonArray("*"),
         ["TaskGroups"] = new JsonArray([.. counts.Select(size => CreateGroup(size.Key, size.Value))]),

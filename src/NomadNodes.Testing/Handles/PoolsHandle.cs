@@ -41,7 +41,7 @@ public sealed class PoolsHandle
 
     /// <summary>
     /// Occupies a share of the CPU of all ready nodes in a node pool, in addition to other allocations. Running allocations of a batch job
-    /// occupy it until the next call, which replaces them.
+    /// occupy it until the next call for this pool, which stops that job.
     /// </summary>
     /// <param name="name">The name of the node pool.</param>
     /// <param name="cpu">The share of each node's CPU, from 0 to 1. With 0, the call only releases what an earlier call occupied.</param>
