@@ -59,6 +59,11 @@ public sealed record NomadAllocation : NomadRecord
     /// <summary>Gets whether the allocation is running and should continue to run.</summary>
     internal bool IsRunning => ClientStatus == "running" && DesiredStatus == "run";
 
+    internal bool HasEnded => ClientStatus is "complete" or "failed" or "lost";
+
+    /// <summary>Gets the version of the job, which only the allocations of a list have.</summary>
+    internal ulong JobVersion => Other.TryGetValue(nameof(JobVersion), out var version) ? version.GetUInt64() : 0;
+
     /// <summary>Returns the name, the node and the status in one short line.</summary>
     public override string ToString() => ShortText.OfAllocation(this);
 }

@@ -52,6 +52,58 @@ public sealed class JobsHandleTests
     }
 
     [Fact]
+    public async Task RunAsync_OutlastsALongDeployment_OnlyWhileItMakesProgress()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.UseJobTimes) = (ClockMode.Manual, true));
+        await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web", 10);
+
+        var running = await UpdateAsync("1", canaries: 0);
+        var stuck = await Assert.ThrowsAsync<NomadTimeoutException>(() => UpdateAsync("2", canaries: 1));
+
+        Assert.Equal(10, running.Count);
+        Assert.StartsWith("Waited 30 min", stuck.Message, StringComparison.Ordinal);
+
+        Task<IReadOnlyList<NomadAllocation>> UpdateAsync(string version, int canaries) => nomad.Jobs.RunAsync("web", 10, j => j
+            .WithMeta("v", version)
+            .WithInGroup("Update", new JsonObject { ["MaxParallel"] = 1, ["MinHealthyTime"] = 120_000_000_000, ["Canary"] = canaries }));
+    }
+
+    [Fact]
+    public async Task RunAsync_DoesNotCountAnEarlierRunOfABatchJob()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("report", build: j => j.OfType("batch").Ending(TimeSpan.FromHours(2)));
+
+        await Assert.ThrowsAsync<NomadTimeoutException>(() =>
+            nomad.Jobs.RunAsync("report", build: j => j.OfType("batch").WithResources(cpu: 9_000_000, memory: 64)));
+    }
+
+    [Fact]
+    public async Task RunAsync_IgnoresAFailure_OnANodeThatTheNewVersionExcludes()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await FailASystemJobOnOneOfTwoNodesAsync(nomad);
+
+        var running = await nomad.Jobs.RunAsync("agent", build: j => j.OfType("system").WithConstraint("${node.unique.name}", "!=", "n0"));
+
+        Assert.Equal("n1", Assert.Single(running).NodeName);
+    }
+
+    [Fact]
+    public async Task WaitForRunningAsync_AwaitsTheRepairOfASystemJob_WhileItsNodeCanBeUsed()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await FailASystemJobOnOneOfTwoNodesAsync(nomad);
+
+        await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Jobs.WaitForRunningAsync("agent", Timeouts.Short));
+        await nomad.Nodes.SetEligibilityAsync(node.ID, eligible: false);
+
+        Assert.Single(await nomad.Jobs.WaitForRunningAsync("agent"));
+    }
+
+    [Fact]
     public async Task RunAsync_AwaitsNothing_ForASystemJobWithTheCountZero()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
@@ -251,5 +303,14 @@ public sealed class JobsHandleTests
         Assert.Equal("team", (await nomad.Jobs.GetAsync("web", "team")).Namespace);
         Assert.Equal("web", Assert.Single(await nomad.Jobs.ListAsync("Type == service")).ID);
         Assert.Empty(await nomad.Jobs.ListAsync(@namespace: "default"));
+    }
+
+    /// <returns>The node with the failed allocation.</returns>
+    private static async Task<NomadNode> FailASystemJobOnOneOfTwoNodesAsync(NomadServer nomad)
+    {
+        var nodes = await nomad.Nodes.AddAsync(2, (n, i) => n.Named($"n{i}"));
+        await nomad.Jobs.RunAsync("agent", build: j => j.OfType("system"));
+        await nomad.Allocations.SetStatusAsync(nodes[0].ID, "agent", "failed");
+        return nodes[0];
     }
 }
