@@ -8,6 +8,9 @@ internal static class Watching
     // A reset or a restore can lower the index between a response and the next query, which would then wait for a long time.
     private static readonly TimeSpan LongestQuery = TimeSpan.FromSeconds(2);
 
+    // A timer accepts at most 49 days.
+    private static readonly TimeSpan LongestPatience = TimeSpan.FromDays(40);
+
     /// <summary>Reads a path until its value meets a condition.</summary>
     /// <param name="link">The connection to the server.</param>
     /// <param name="path">A path under /v1 that supports blocking queries.</param>
@@ -76,6 +79,11 @@ internal static class Watching
         if (timeout is { } given)
         {
             ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(given, TimeSpan.Zero, nameof(timeout));
+        }
+
+        if ((timeout ?? link.Patience) > LongestPatience)
+        {
+            return LongestPatience;
         }
 
         return timeout ?? link.Patience + (link.Sweep?.ExtraPatience ?? TimeSpan.Zero);

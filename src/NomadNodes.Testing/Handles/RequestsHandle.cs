@@ -12,6 +12,9 @@ public sealed class RequestsHandle
 {
     private const string Path = "/_emulator/requests";
 
+    // The server's limit for one call.
+    private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
+
     private readonly ServerLink _link;
 
     internal RequestsHandle(ServerLink link) => _link = link;
@@ -42,16 +45,8 @@ public sealed class RequestsHandle
     {
         ArgumentNullException.ThrowIfNull(filter);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
-        var patience = Watching.PatienceOf(_link, timeout);
-        (string, string?)[] terms = [("count", count.ToString(CultureInfo.InvariantCulture)), ("timeout", GoDurationText.Of(patience))];
-        var response = await _link.ExchangeAsync(
-            HttpMethod.Get, LinkPath.WithQuery(Path + "/wait", [.. Parameters(filter), .. terms]), null, cancellationToken);
-        if (response.Status is HttpStatusCode.RequestTimeout)
-        {
-            throw await TimeoutAsync(Describe(filter, count), patience, response, cancellationToken);
-        }
-
-        return response.Checked().Read<Journal>().Requests;
+        (string, string?)[] parameters = [.. Parameters(filter), ("count", count.ToString(CultureInfo.InvariantCulture))];
+        return (await WaitAsync("/wait", parameters, Describe(filter, count), timeout, cancellationToken)).Read<Journal>().Requests;
     }
 
     /// <summary>
@@ -68,17 +63,8 @@ public sealed class RequestsHandle
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
-        var patience = Watching.PatienceOf(_link, timeout);
-        (string, string?)[] parameters =
-            [("path", path), ("count", count.ToString(CultureInfo.InvariantCulture)), ("timeout", GoDurationText.Of(patience))];
-        var response = await _link.ExchangeAsync(
-            HttpMethod.Get, LinkPath.WithQuery(Path + "/watchers", parameters), null, cancellationToken);
-        if (response.Status is HttpStatusCode.RequestTimeout)
-        {
-            throw await TimeoutAsync($"{count} client(s) that watch {path}", patience, response, cancellationToken);
-        }
-
-        response.Checked();
+        (string, string?)[] parameters = [("path", path), ("count", count.ToString(CultureInfo.InvariantCulture))];
+        await WaitAsync("/watchers", parameters, $"{count} client(s) that watch {path}", timeout, cancellationToken);
     }
 
     /// <summary>Checks that the journal contains a request. The exception lists the nearest requests and how they differ.</summary>
@@ -139,12 +125,27 @@ public sealed class RequestsHandle
 
     private static string? JsonOf<T>(T value) => value is null ? null : LinkJson.NodeOf(value).ToJsonString();
 
-    private Task<NomadTimeoutException> TimeoutAsync(string what, TimeSpan time, LinkResponse response, CancellationToken cancellation) =>
-        _link.TimeoutAsync(
-            $"Waited {ShortText.OfSeconds(time.TotalSeconds)} for {what}. {response.ErrorLines}",
-            cancellation,
-            response.Text,
-            isAdvancing: false);
+    private async Task<LinkResponse> WaitAsync(
+        string call, (string, string?)[] parameters, string what, TimeSpan? timeout, CancellationToken cancellationToken)
+    {
+        var patience = Watching.PatienceOf(_link, timeout);
+        for (var left = patience; ; left -= LongestWait)
+        {
+            var part = GoDurationText.Of(left < LongestWait ? left : LongestWait);
+            var path = LinkPath.WithQuery(Path + call, [.. parameters, ("timeout", part)]);
+            var response = await _link.ExchangeAsync(HttpMethod.Get, path, null, cancellationToken);
+            if (response.Status is not HttpStatusCode.RequestTimeout)
+            {
+                return response.Checked();
+            }
+
+            if (left <= LongestWait)
+            {
+                var message = $"Waited {ShortText.OfSeconds(patience.TotalSeconds)} for {what}. {response.ErrorLines}";
+                throw await _link.TimeoutAsync(message, cancellationToken, response.Text, isAdvancing: false);
+            }
+        }
+    }
 
     private static string Describe(RequestFilter filter, int count) => $"{count} request(s) {NameOf(filter)}";
 

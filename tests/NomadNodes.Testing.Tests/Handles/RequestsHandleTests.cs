@@ -8,6 +8,25 @@ public sealed class RequestsHandleTests
     private static readonly Uri Nodes = new("/v1/nodes", UriKind.Relative);
 
     [Theory]
+    [InlineData(2 * TimeSpan.TicksPerHour)]
+    [InlineData(long.MaxValue)]
+    public async Task Waits_WorkWithAnyPatience(long ticks)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Patience = TimeSpan.FromTicks(ticks));
+        using var client = nomad.CreateClient();
+        using var limit = new CancellationTokenSource(Timeouts.TooLong);
+        var watch = client.GetAsync($"{Nodes}?index={(await nomad.State.StatusAsync()).Index}", limit.Token);
+
+        await nomad.Requests.WaitForWatchersAsync("/v1/nodes", cancellationToken: limit.Token);
+        var requests = await nomad.Requests.WaitForAsync("WATCH", "/v1/nodes", cancellationToken: limit.Token);
+        await nomad.Nodes.AddAsync();
+        using var response = await watch;
+
+        Assert.Single(requests);
+        Assert.Single(await nomad.Nodes.WaitForAllAsync(_ => true));
+    }
+
+    [Theory]
     [ClassData(typeof(Servers))]
     public async Task ListAsync_ReturnsTheRequestsOfClients(Reach reach)
     {
