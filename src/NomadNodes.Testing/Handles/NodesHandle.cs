@@ -54,7 +54,10 @@ public sealed class NodesHandle
         return await ParallelReads.RunAsync(response.Nodes, (node, stop) => GetAddedAsync(node.ID, stop), cancellationToken);
     }
 
-    /// <summary>Sets the size of the generated fleet. Nodes that were registered in another way are not affected.</summary>
+    /// <summary>
+    /// Sets the size of the generated fleet, by adding or removing the difference to its present size. Nodes that were registered in
+    /// another way are not affected.
+    /// </summary>
     /// <param name="count">The number of nodes, from 0 to 100,000.</param>
     /// <param name="template">Configures the nodes.</param>
     /// <param name="pools">The node pools among which the nodes are distributed, with a weight for each pool.</param>
@@ -100,7 +103,7 @@ public sealed class NodesHandle
         _link.GetAsync<NomadAgent>(ControlPathOf(id), cancellationToken);
 
     /// <summary>Makes the agent report a status: <c>initializing</c>, <c>ready</c>, <c>down</c> or <c>disconnected</c>.</summary>
-    /// <returns>The index of the write, or 0 if the node already had the status.</returns>
+    /// <returns>The index of the write, or 0 if nothing changed. A second <c>down</c> evaluates the node's jobs again.</returns>
     public Task<ulong> SetStatusAsync(string id, string status, CancellationToken cancellationToken = default) =>
         ActAsync(id, "status", new JsonObject { ["Status"] = status }, cancellationToken);
 
@@ -324,10 +327,25 @@ public sealed class NodesHandle
         }
     }
 
-    /// <summary>Waits until a node no longer exists.</summary>
+    /// <summary>Waits until a node no longer exists. A machine that still boots counts as a node.</summary>
     /// <exception cref="NomadTimeoutException">The node was not removed in time.</exception>
-    public Task WaitForRemovalAsync(string id, TimeSpan? timeout = null, CancellationToken cancellationToken = default) =>
-        _link.WaitAsync<NomadNode>(PathOf(id), node => node is null, $"node {id} to be gone", timeout, cancellationToken);
+    public Task WaitForRemovalAsync(string id, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
+    {
+        var hasJoined = false;
+        return _link.WaitAsync<NomadNode>(PathOf(id), IsGoneAsync, $"node {id} to be gone", timeout, cancellationToken);
+
+        async Task<bool> IsGoneAsync(NomadNode? seen, CancellationToken token)
+        {
+            hasJoined |= seen is not null;
+            if (hasJoined)
+            {
+                return seen is null;
+            }
+
+            // The node is read again, because its machine can have joined in the meantime.
+            return !await IsBootingAsync(id, token) && await FindOrNullAsync(id, token) is null;
+        }
+    }
 
     /// <summary>Waits until the list of all nodes meets a condition.</summary>
     /// <exception cref="NomadTimeoutException">The condition was not met in time.</exception>
@@ -374,6 +392,12 @@ public sealed class NodesHandle
 
         response.Checked();
         return true;
+    }
+
+    private async Task<bool> IsBootingAsync(string id, CancellationToken cancellationToken)
+    {
+        var response = await _link.ExchangeAsync(HttpMethod.Get, ControlPathOf(id), null, cancellationToken);
+        return response.Status is HttpStatusCode.OK && response.Read<Machine>().Node is not null;
     }
 
     // The node of a booting machine is read from the control API. If the machine joins between the first two reads, the third one finds its

@@ -100,6 +100,18 @@ public sealed class NodeWaitTests
     }
 
     [Fact]
+    public async Task WaitForRemovalAsync_CountsAMachineThatBoots()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await nomad.Nodes.AddAsync(n => n.JoinsAfter(TimeSpan.FromMinutes(1)));
+
+        await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForRemovalAsync(node.ID, Timeouts.Short));
+        await nomad.Nodes.TerminateAsync(node.ID);
+
+        await nomad.Nodes.WaitForRemovalAsync(node.ID);
+    }
+
+    [Fact]
     public async Task WaitForRemovalAsync_EndsWhenTheNodeIsGone()
     {
         await using var nomad = await NomadServer.StartAsync();

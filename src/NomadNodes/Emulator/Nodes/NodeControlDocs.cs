@@ -31,8 +31,8 @@ internal static class NodeControlDocs
 
     public static readonly EndpointDoc Status = ControlDocs.Node(
         "Set a node's status",
-        "The call [reports a status](add-and-fail-nodes.md#take-a-node-down) in place of the agent. `Index` is 0 if the node already had "
-            + "this status.",
+        "The call [reports a status](add-and-fail-nodes.md#take-a-node-down) in place of the agent. `Index` is 0 if nothing has "
+            + "changed. A second `down` evaluates the node's jobs again.",
         new BodyDoc(
             "Status is initializing, ready, down or disconnected.", new Example("""{"Status": "ready"}""", typeof(StatusRequest))),
         ControlDocs.Index("Done.")) with
