@@ -16,7 +16,10 @@ public sealed class NomadServerOptions
     /// </summary>
     public bool Acl { get; set; }
 
-    /// <summary>Gets or sets the secret of the management token, a UUID in lower case. The default is a generated secret.</summary>
+    /// <summary>
+    /// Gets or sets the secret of the management token, a UUID in lower case. The default is that of the seed's management token, or a
+    /// generated secret if it has none.
+    /// </summary>
     public string? Token { get; set; }
 
     /// <summary>Gets or sets how the cluster's time passes. The default is <see cref="ClockMode.Real"/>.</summary>

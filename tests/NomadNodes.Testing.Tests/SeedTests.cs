@@ -8,6 +8,19 @@ namespace NomadNodes.Testing.Tests;
 public sealed class SeedTests
 {
     [Fact]
+    public async Task ManagementTokenOfASeed_IsUsed_AlsoAfterAReset()
+    {
+        const string Secret = "5ec4e7a0-0000-4000-8000-000000000001";
+        const string Seed = $$"""{"ACL": {"Tokens": [{"Type": "management", "SecretID": "{{Secret}}"}] } }""";
+        await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.SeedDocument) = (true, Seed));
+
+        await nomad.State.ResetAsync();
+
+        Assert.Equal(Secret, nomad.Token);
+        Assert.Empty(await nomad.Nodes.ListAsync());
+    }
+
+    [Fact]
     public async Task Seed_CanFillItsNodesAndHaveAFleet()
     {
         await using var nomad = await StartAsync("""

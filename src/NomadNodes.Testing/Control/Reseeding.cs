@@ -7,7 +7,7 @@ namespace NomadNodes.Testing.Control;
 /// <summary>Restores the test's seed and the management token after the state of a server was replaced.</summary>
 /// <param name="document">The seed as JSON, or null to use the server's own seed.</param>
 /// <param name="isAclOn">Whether the cluster has a management token.</param>
-/// <param name="secret">The secret of the management token, or null to let the server generate it.</param>
+/// <param name="secret">The secret of the management token, or null for the seed's token or a generated one.</param>
 internal sealed class Reseeding(string? document, bool isAclOn, string? secret)
 {
     private const string OtherToken =
@@ -52,7 +52,12 @@ internal sealed class Reseeding(string? document, bool isAclOn, string? secret)
         }
         catch (NomadControlException error) when (error.StatusCode is HttpStatusCode.BadRequest)
         {
-            throw new InvalidOperationException(OtherToken, error);
+            if (_secret is not null)
+            {
+                throw new InvalidOperationException(OtherToken, error);
+            }
+
+            _secret = await FindSeededSecretAsync(link, cancellationToken) ?? throw new InvalidOperationException(OtherToken, error);
         }
         finally
         {
@@ -60,9 +65,20 @@ internal sealed class Reseeding(string? document, bool isAclOn, string? secret)
         }
     }
 
+    // A seed with a management token refuses the bootstrap. A token that expires could do so during the test.
+    private static async Task<string?> FindSeededSecretAsync(ServerLink link, CancellationToken cancellationToken)
+    {
+        var state = await link.GetAsync<ExportedState>("/_emulator/state?secrets=true", cancellationToken);
+        return state.ACL?.Tokens?.FirstOrDefault(token => token.Type == "management" && token.ExpirationTime is null)?.SecretID;
+    }
+
     private static async Task<bool> IsKnownAsync(ServerLink link, string secret, CancellationToken cancellationToken)
     {
         link.Token = secret;
         return (await link.ExchangeAsync(HttpMethod.Get, "/v1/acl/token/self", null, cancellationToken)).Status == HttpStatusCode.OK;
     }
+
+    private sealed record ExportedState(ExportedAcl? ACL);
+
+    private sealed record ExportedAcl(IReadOnlyList<NomadToken>? Tokens);
 }
