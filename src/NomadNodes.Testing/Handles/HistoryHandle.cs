@@ -78,7 +78,10 @@ public sealed class HistoryHandle
             cancellationToken);
     }
 
-    /// <summary>Checks for how long a job ran fewer allocations than its count, since the first time that all were running.</summary>
+    /// <summary>
+    /// Checks for how long a job ran fewer allocations than its count, since the first time that all were running. For batch and system
+    /// jobs, allocations that wait for a node do not count as missing.
+    /// </summary>
     /// <param name="job">The ID of the job.</param>
     /// <param name="time">The longest time on the cluster's clock that is allowed for each group, in total.</param>
     /// <param name="group">The name of one task group, or null for all groups.</param>

@@ -44,6 +44,27 @@ public sealed class FalsePassTests
     });
 
     [Fact]
+    public async Task CountOfRunningAllocations_FindsLostBatchWork()
+    {
+        static Task TestAsync(bool isReplaced) => RunAsync(Bug.None, async (nomad, node, _) =>
+        {
+            await nomad.Jobs.RunAsync("report", count: 2, j => j.OfType("batch").Ending(TimeSpan.FromHours(24)));
+            await nomad.Nodes.TerminateAsync(node.ID, byService: false);
+            if (isReplaced)
+            {
+                await LaunchAsync(nomad);
+            }
+
+            await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
+            await nomad.History.ShouldHaveBeenBelowAtMostAsync("report", TimeSpan.FromMinutes(1));
+            Assert.Equal(2, (await nomad.Jobs.AllocationsAsync("report")).Count(a => a.ClientStatus == "running"));
+        });
+
+        await TestAsync(isReplaced: true);
+        await Assert.ThrowsAsync<Xunit.Sdk.EqualException>(() => TestAsync(isReplaced: false));
+    }
+
+    [Fact]
     public Task Warnings_FindADeadlineInSeconds() => ShouldCatchAsync(Bug.DeadlineInSeconds, "short-deadline", OrdinaryTestAsync);
 
     [Fact]

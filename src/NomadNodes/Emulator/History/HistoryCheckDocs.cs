@@ -8,6 +8,7 @@ internal static class HistoryCheckDocs
     private const string GroupRules = """
         * The check of a group starts when all its allocations are running for the first time.
         * An allocation that Nomad has marked to stop does not count as running.
+        * For batch and system jobs, allocations that wait for a node do not count as missing.
         * If your service terminates or reboots a [busy machine](checks.md#terminating-a-node-that-runs-jobs), its allocations of
           service and batch jobs stop counting at once. They count again when the client reports them after its next start. If a machine
           turns off for another reason, they count until Nomad notices.
@@ -78,7 +79,7 @@ internal static class HistoryCheckDocs
         Node);
 
     public static readonly EndpointDoc DrainedWithoutForce = Check(
-        "Check that no drain was forced or reached its deadline",
+        "Check that no deadline or force ended a drain",
         "The check also fails if no drain was completed.",
         "Expected each drain to end by itself, but a deadline or force ended 1 of 4:",
         Node);
