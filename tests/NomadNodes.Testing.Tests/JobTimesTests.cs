@@ -21,6 +21,18 @@ public sealed class JobTimesTests
         Assert.True(await IsHealthyAfterFiveSecondsAsync(cluster));
     }
 
+    [Fact]
+    public async Task LongMinimumTimeOfAMigration_GetsALongerDeadline()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+
+        await nomad.Jobs.RegisterAsync("web", j => j.WithMigrate(1, minHealthyTime: TimeSpan.FromMinutes(10)));
+
+        var job = JsonNode.Parse(await client.GetStringAsync("/v1/job/web"))!;
+        Assert.Equal(TimeSpan.FromMinutes(15).TotalNanoseconds, (long)job["TaskGroups"]![0]!["Migrate"]!["HealthyDeadline"]!);
+    }
+
     private static async Task<bool> IsHealthyAfterFiveSecondsAsync(NomadServer nomad)
     {
         await nomad.Nodes.AddAsync();

@@ -9,6 +9,8 @@ namespace NomadNodes.Testing.Builders;
 /// </summary>
 public sealed class JobBuilder
 {
+    private static readonly TimeSpan DefaultHealthyDeadline = TimeSpan.FromMinutes(5);
+
     private readonly JsonObject _config = new() { ["image"] = "example:1" };
     private readonly JsonObject _task;
     private readonly JsonObject _group;
@@ -98,9 +100,18 @@ public sealed class JobBuilder
     /// <summary>Sets the block <c>migrate</c>, which decides how a drain moves the allocations of a service.</summary>
     /// <param name="maxParallel">The number of allocations that move at a time. Nomad's default is 1.</param>
     /// <param name="minHealthyTime">The time that a replacement must run to be healthy, or null for Nomad's default of 10 s.</param>
-    /// <param name="healthyDeadline">The time in which a replacement must become healthy, or null for Nomad's default of 5 min.</param>
+    /// <param name="healthyDeadline">
+    /// The time in which a replacement must become healthy, or null for Nomad's default of 5 min. If <paramref name="minHealthyTime"/> is
+    /// longer than that default, null means 5 min more than that time.
+    /// </param>
     public JobBuilder WithMigrate(int maxParallel, TimeSpan? minHealthyTime = null, TimeSpan? healthyDeadline = null)
     {
+        // Nomad: a job is rejected if its deadline is shorter than its minimum time.
+        if (minHealthyTime > DefaultHealthyDeadline)
+        {
+            healthyDeadline ??= minHealthyTime + DefaultHealthyDeadline;
+        }
+
         _group["Migrate"] = new JsonObject
         {
             ["MaxParallel"] = maxParallel,
