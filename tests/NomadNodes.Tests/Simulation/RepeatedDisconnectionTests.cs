@@ -1,5 +1,4 @@
 using NomadNodes.Model;
-using NomadNodes.Nodes;
 
 namespace NomadNodes.Tests.Simulation;
 
