@@ -47,6 +47,28 @@ public sealed class SystemUpdateTests
     }
 
     [Fact]
+    public async Task NewNode_GivesACompleteGroupANewDeadline_WhileAnotherGroupAwaitsItsPromotion()
+    {
+        await using var cluster = await LiveCluster.StartAsync(nodes: 2, new() { UseJobTimes = true });
+        foreach (var revision in (int[])[0, 1])
+        {
+            var tasks = $$"""[{"Name": "t", "Driver": "mock_driver", "Env": {"V": "{{revision}}"} }]""";
+            await cluster.RegisterJobAsync($$"""
+                {"ID": "web", "Type": "system", "TaskGroups": [
+                    {"Name": "g", "Update": {"MaxParallel": 4}, "Tasks": {{tasks}} },
+                    {"Name": "h", {{Halves}}, "Tasks": {{tasks}} }]}
+                """);
+            await cluster.AdvanceAsync(900);
+        }
+
+        await cluster.RegisterNodeAsync(3);
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal(DeploymentStatus.Running, cluster.Deployments[0].Status);
+        Assert.Equal(3, StateOf(cluster).HealthyAllocs);
+    }
+
+    [Fact]
     public async Task PausedDeployment_WaitsForTheOldVersion_ThoughItCountsEnoughHealthyAllocations()
     {
         await using var cluster = await BeginUpdateAsync(nodes: 2, """ "Update": {"MaxParallel": 1} """, seconds: 0);
