@@ -65,6 +65,21 @@ public sealed class JobUpdatesApiTests
         Assert.Equal(0, (await server.SendOkAsync("GET", "/v1/allocations")).GetArrayLength());
     }
 
+    [Fact]
+    public async Task FinishedBatchJobWithATaggedVersion_KeepsItsWork()
+    {
+        await using var server = await StartAsync();
+        await AddNodeAsync(server);
+        await RegisterAsync(server, "batch", "g", count: 1);
+        await server.SendOkAsync("POST", "/v1/job/web/versions/good/tag", """{"Version": 0}""");
+        await AdvanceAsync(server, "25h");
+
+        await server.SendOkAsync("PUT", "/v1/system/gc");
+
+        var alloc = Assert.Single((await server.SendOkAsync("GET", "/v1/job/web/allocations")).EnumerateArray());
+        Assert.Equal("complete", alloc.GetProperty("ClientStatus").GetString());
+    }
+
     private static async Task RegisterAsync(TestServer server, string type, string group, int count)
     {
         await server.SendOkAsync("PUT", "/v1/jobs", $$"""

@@ -154,18 +154,12 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
     // repeated.
     private bool IsWorkOf(Job job, Allocation alloc) =>
         job.Type is JobType.Batch or JobType.Sysbatch
-        && (job.Status != JobStatus.Dead || !(job.Stop || thresholds.IsForced))
+        && (job.Status != JobStatus.Dead || !(job.Stop || (thresholds.IsForced && !HasTaggedVersion(job))))
         && alloc.CreateIndex >= job.JobModifyIndex;
 
     private bool IsGarbage(Job job)
     {
-        if (job.Status != JobStatus.Dead || !(job.Stop || EndsByItself(job)))
-        {
-            return false;
-        }
-
-        // Nomad: a tagged version keeps its job, but not the allocations, evaluations and deployments.
-        if (JobVersions.Of(write, job).Any(version => version.VersionTag is not null))
+        if (job.Status != JobStatus.Dead || !(job.Stop || EndsByItself(job)) || HasTaggedVersion(job))
         {
             return false;
         }
@@ -184,6 +178,9 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
 
         return IsOlder(last, thresholds.Jobs) && write.AllocsOfJob(key).All(IsOver);
     }
+
+    // Nomad: a tagged version keeps its job.
+    private bool HasTaggedVersion(Job job) => JobVersions.Of(write, job).Any(version => version.VersionTag is not null);
 
     // Nomad: all other jobs are garbage only after they were stopped.
     private static bool EndsByItself(Job job) => job is { Type: JobType.Batch or JobType.Sysbatch, IsLaunchedLater: false };
