@@ -14,7 +14,7 @@ internal static class ScalingDocs
         Parameters =
         [
             ParameterDoc.Text("job", "The policies of this job only.", "web"),
-            ParameterDoc.Text("type", "The policies of this type only.", "horizontal"),
+            ParameterDoc.Text("type", "The policies of this type only. Without job, it is a prefix.", "horizontal"),
             CommonDocs.Namespaces,
         ],
         Responses = [ResponseDoc.Read("The policies.", $"[{Stub}]")],
