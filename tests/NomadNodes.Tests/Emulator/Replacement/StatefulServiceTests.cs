@@ -29,6 +29,7 @@ public sealed class StatefulServiceTests
         typeof(CurrentMode), typeof(SeededRandom), typeof(CurrentCondition), typeof(HeldRequests),
         // Requests in progress, which remove themselves.
         typeof(OpenWatches), typeof(DelayedRequests), typeof(ReleasedRequests), typeof(SimulationMiddleware), typeof(BlockedReaders),
+        typeof(OpenHandshakes),
         // It only counts, and only differences of the count matter.
         typeof(HeartbeatClock),
         // Locks.
