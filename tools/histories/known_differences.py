@@ -69,6 +69,12 @@ def drain_of_down_node(change: Change) -> bool:
     return not change.has_count and any((alloc.client, alloc.marks) == ("lost", "migrate") for alloc in changed)
 
 
+def failed_service_scaled_down(change: Change) -> bool:
+    has_stopped_failed_work = any((alloc.desired, alloc.client) == ("stop", "failed") for alloc in change.changed)
+    awaits_reschedule = change.type == "service" and change.traits.get("reschedule") == "late"
+    return awaits_reschedule and change.own_action == "scale" and has_stopped_failed_work
+
+
 def sticky_node_in_another_pool(change: Change) -> bool:
     before, after = nodes_of(change.before), nodes_of(change.after)
     return "sticky" in change.traits and any(before[name].pool != after[name].pool for name in change.live & before.keys() & after.keys())
@@ -134,6 +140,7 @@ DOCUMENTED: list[Trigger] = [
     failure_without_health,
     failure_on_ineligible_node,
     drain_of_down_node,
+    failed_service_scaled_down,
     sticky_node_in_another_pool,
     update_on_overfull_node,
     exit_of_waiting_system_job,
