@@ -41,6 +41,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
     public override long GetTimestamp()
     {
         _link.Clock.Threads.Mark();
+        using var call = Timers.BeginProviderCall();
         lock (_lock)
         {
             // An advance that has failed or was cancelled does not reach the announced time.
@@ -51,6 +52,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
     public override DateTimeOffset GetUtcNow()
     {
         _link.Clock.Threads.Mark();
+        using var call = Timers.BeginProviderCall();
         lock (_lock)
         {
             return ForService.Date;
@@ -213,6 +215,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
         {
             Validate(dueTime, nameof(dueTime));
             Validate(period, nameof(period));
+            using var call = provider.Timers.BeginProviderCall();
             lock (_lock)
             {
                 if (!_isDisposed)
@@ -226,6 +229,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
 
         public void Dispose()
         {
+            using var call = provider.Timers.BeginProviderCall();
             lock (_lock)
             {
                 _isDisposed = true;

@@ -17,7 +17,7 @@ internal sealed class ServiceTimers
     private (TimeSpan Due, long Order) _reached;
     private long _order;
     private volatile int _fired;
-    private Firing? _firing;
+    private volatile Firing? _firing;
     private Exception? _failure;
 
     /// <summary>Gets the number of callbacks that have begun.</summary>
@@ -61,6 +61,9 @@ internal sealed class ServiceTimers
 
     /// <summary>Returns, once, the first exception that a callback has thrown.</summary>
     public Exception? TakeFailure() => Interlocked.Exchange(ref _failure, null);
+
+    /// <summary>Begins a call of the provider. A callback that waits there for a lock is still at work, so it is not blocked.</summary>
+    public ProviderCall BeginProviderCall() => new(_firing is { } firing && firing.Thread == Thread.CurrentThread ? firing : null);
 
     /// <param name="timer">The timer, whose earlier time is forgotten.</param>
     /// <param name="due">The new time, or null to stop the timer.</param>
@@ -155,15 +158,31 @@ internal sealed class ServiceTimers
         public TimeSpan Period { get; set; }
     }
 
-    /// <summary>The work item that calls the callbacks, and the start of the present call.</summary>
-    private sealed class Firing
+    internal readonly ref struct ProviderCall
     {
+        private readonly Firing? _firing;
+
+        public ProviderCall(Firing? firing)
+        {
+            _firing = firing;
+            _firing?.IsInProvider = true;
+        }
+
+        public void Dispose() => _firing?.IsInProvider = false;
+    }
+
+    /// <summary>The work item that calls the callbacks, and the start of the present call.</summary>
+    internal sealed class Firing
+    {
+        public bool IsInProvider { get; set; }
+
         public Thread? Thread { get; set; }
 
         public long Since { get; set; }
 
         public bool IsBlocked =>
             Thread?.ThreadState.HasFlag(System.Threading.ThreadState.WaitSleepJoin) is true
+            && !IsInProvider
             && Stopwatch.GetElapsedTime(Since) > LongestBlock;
     }
 }
