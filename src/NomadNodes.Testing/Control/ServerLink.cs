@@ -127,12 +127,20 @@ internal sealed class ServerLink : IDisposable
 
     /// <summary>Sends a request and returns the response, successful or not.</summary>
     /// <exception cref="NomadTimeoutException">The server neither responds nor makes progress.</exception>
-    public async Task<LinkResponse> ExchangeAsync(HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken)
+    public Task<LinkResponse> ExchangeAsync(HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken) =>
+        ExchangeAsync(method, path, body, isOfHandle: true, cancellationToken);
+
+    /// <summary>Reads something for the fixture itself, which <see cref="IsCalling"/> does not take for work of the service.</summary>
+    public async Task<T> GetForFixtureAsync<T>(string path, CancellationToken cancellationToken) =>
+        (await ExchangeAsync(HttpMethod.Get, path, null, isOfHandle: false, cancellationToken)).Checked().Read<T>();
+
+    private async Task<LinkResponse> ExchangeAsync(
+        HttpMethod method, string path, byte[]? body, bool isOfHandle, CancellationToken cancellationToken)
     {
         ThrowIfEnded();
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _ended);
         var kind = KindOf(path);
-        var counted = kind is CallKind.Wait ? 0 : 1;
+        var counted = isOfHandle && kind is not CallKind.Wait ? 1 : 0;
         Interlocked.Add(ref _calls, counted);
         try
         {

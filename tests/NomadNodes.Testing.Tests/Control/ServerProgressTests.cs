@@ -43,6 +43,23 @@ public sealed class ServerProgressTests
         Assert.False(link.IsCalling);
     }
 
+    [Fact]
+    public async Task Reading_OfTheClockByTheFixture_IsNoCallOfAHandle()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var link = new ServerLink(new LinkTarget(new Uri($"http://{listener.LocalEndpoint}")));
+        using var stop = new CancellationTokenSource();
+
+        var ofFixture = ClockReading.TakeAsync(link, stop.Token);
+        Assert.False(link.IsCalling);
+        var ofHandle = new NomadServer(link).Clock.GetAsync(stop.Token);
+        Assert.True(link.IsCalling);
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => Task.WhenAll(ofFixture, ofHandle));
+    }
+
     /// <summary>Lets each timer fire at once.</summary>
     private sealed class HastyTime : TimeProvider
     {

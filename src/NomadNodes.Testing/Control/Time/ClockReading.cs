@@ -32,7 +32,7 @@ internal sealed record ClockReading(string Mode, double Scale, DateTimeOffset No
     public static async Task<ClockReading> TakeAsync(ServerLink link, CancellationToken cancellationToken)
     {
         var asked = Stopwatch.GetTimestamp();
-        var reading = await link.GetAsync<ClockReading>(Path, cancellationToken);
+        var reading = await link.GetForFixtureAsync<ClockReading>(Path, cancellationToken);
         return reading with { Asked = asked, Received = Stopwatch.GetTimestamp() };
     }
 
