@@ -4,6 +4,7 @@ using NomadNodes.Testing.Handles;
 namespace NomadNodes.Testing.Tests.Past;
 
 /// <summary>Calls each method of the handles that arranges or waits, twice, in a cluster that has a past.</summary>
+[Trait("Suite", "Full")]
 public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<PastCluster>
 {
     private static readonly string[] Reads =
@@ -15,9 +16,15 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     private static readonly HandleCall[] Calls =
         [.. NodeCalls.All, .. PoolCalls.All, .. JobCalls.All, .. AllocationCalls.All, .. ClockCalls.All, .. ServerCalls.All];
 
-    public static TheoryData<string> Names => [.. Calls.Select(call => call.Name)];
+    // These calls depend most on the past, so they run without the full suite, too.
+    private static readonly string[] Plain = ["Pools.UseAsync", "Nodes.ScaleAsync", "Allocations.SetStatusAsync", "default/agent"];
+
+    public static TheoryData<string> PlainNames => [.. Calls.Select(call => call.Name).Where(IsPlain)];
+
+    public static TheoryData<string> OtherNames => [.. Calls.Select(call => call.Name).Where(name => !IsPlain(name))];
 
     [Fact]
+    [Trait("Suite", "Plain")]
     public void EachMethodThatArrangesOrWaits_HasACall()
     {
         var methods = typeof(NodesHandle).Assembly.GetExportedTypes()
@@ -31,8 +38,17 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     }
 
     [Theory]
-    [MemberData(nameof(Names))]
-    public async Task Call_HasItsEffectTwice_AndChangesNothingElse(string name)
+    [Trait("Suite", "Plain")]
+    [MemberData(nameof(PlainNames))]
+    public Task CallThatReadsThePast_HasItsEffectTwice_AndChangesNothingElse(string name) => CallTwiceAsync(name);
+
+    [Theory]
+    [MemberData(nameof(OtherNames))]
+    public Task OtherCall_HasItsEffectTwice_AndChangesNothingElse(string name) => CallTwiceAsync(name);
+
+    private static bool IsPlain(string name) => Plain.Any(part => name.Contains(part, StringComparison.Ordinal));
+
+    private async Task CallTwiceAsync(string name)
     {
         var call = Calls.Single(one => one.Name == name);
         await past.RestoreAsync();
