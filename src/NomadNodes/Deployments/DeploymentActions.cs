@@ -17,7 +17,7 @@ internal sealed class DeploymentActions(StateStore store, Func<Guid> newId)
             List<string> errors =
             [
                 .. from entry in deployment.TaskGroups!
-                   where IsSelected(entry.Key) && DeploymentRules.AwaitsPromotion(entry.Value)
+                   where IsSelected(entry.Key) && entry.Value.AwaitsPromotion
                    let healthy = DeploymentRules.HealthyCanaries(deployment, entry.Key, allocs)
                    where healthy < entry.Value.DesiredCanaries
                    select DeploymentErrors.GroupNotHealthy(entry.Key, healthy, entry.Value.DesiredCanaries),
@@ -59,8 +59,7 @@ internal sealed class DeploymentActions(StateStore store, Func<Guid> newId)
                 Status = isPaused ? DeploymentStatus.Paused : DeploymentStatus.Running,
                 StatusDescription = isPaused ? DeploymentStatus.PausedDescription : DeploymentStatus.RunningDescription,
                 TaskGroups = new SortedDictionary<string, DeploymentState>(
-                    deployment.TaskGroups!.ToDictionary(
-                        static group => group.Key, group => DeploymentRules.WithNewDeadline(group.Value, write.Now)),
+                    deployment.TaskGroups!.ToDictionary(static group => group.Key, group => group.Value.WithNewDeadline(write.Now)),
                     StringComparer.Ordinal),
                 ModifyIndex = write.Index,
                 ModifyTime = write.Now.ToUnixNanoseconds(),

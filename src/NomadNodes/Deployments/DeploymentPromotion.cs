@@ -17,10 +17,10 @@ internal static class DeploymentPromotion
         foreach (var (name, state) in deployment.TaskGroups!)
         {
             // Nomad: a group without canaries is promoted, too, and each promotion gives the group new time for its progress.
-            groups[name] = isPromoted(name) ? DeploymentRules.WithNewDeadline(state, write.Now) with { Promoted = true } : state;
+            groups[name] = isPromoted(name) ? state.WithNewDeadline(write.Now) with { Promoted = true } : state;
         }
 
-        var keepsDescription = deployment.Status == DeploymentStatus.Paused || groups.Values.Any(DeploymentRules.AwaitsPromotion);
+        var keepsDescription = deployment.Status == DeploymentStatus.Paused || groups.Values.Any(static state => state.AwaitsPromotion);
         var stored = deployment with
         {
             TaskGroups = groups,

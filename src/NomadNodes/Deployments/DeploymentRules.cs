@@ -77,14 +77,8 @@ internal static class DeploymentRules
         return (DeploymentStatus.ProgressDeadlineDescription, late.Any(state => state.AutoRevert));
     }
 
-    /// <summary>Gives a group its whole progress deadline again, if that deadline has begun.</summary>
-    public static DeploymentState WithNewDeadline(DeploymentState state, Timestamp now) =>
-        state.RequireProgressBy.IsZero ? state : state with { RequireProgressBy = now.AddNanoseconds(state.ProgressDeadline) };
-
     /// <summary>Gets the number of healthy allocations.</summary>
     public static long Healthy(Deployment deployment) => (deployment.TaskGroups?.Values ?? []).Sum(state => state.HealthyAllocs);
-
-    public static bool AwaitsPromotion(DeploymentState state) => state is { DesiredCanaries: > 0, Promoted: false };
 
     /// <summary>Nomad: a canary that has ended does not count for a promotion, although HealthyAllocs still includes it.</summary>
     public static long HealthyCanaries(Deployment deployment, string group, IEnumerable<Allocation> allocs) => allocs.Count(alloc =>
@@ -93,7 +87,7 @@ internal static class DeploymentRules
     // Nomad: all groups with canaries must be ready for promotion.
     private static bool PromotesItself(Deployment deployment, IEnumerable<Allocation> allocs)
     {
-        var waiting = deployment.TaskGroups?.Where(group => AwaitsPromotion(group.Value)).ToList() ?? [];
+        var waiting = deployment.TaskGroups?.Where(group => group.Value.AwaitsPromotion).ToList() ?? [];
         return waiting.Count > 0
             && waiting.TrueForAll(group =>
                 group.Value.AutoPromote
@@ -125,7 +119,7 @@ internal static class DeploymentRules
         state.ProgressDeadline > 0 && state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state);
 
     private static bool IsShort(DeploymentState state) =>
-        state.HealthyAllocs < (AwaitsPromotion(state) ? state.DesiredCanaries : state.DesiredTotal);
+        state.HealthyAllocs < (state.AwaitsPromotion ? state.DesiredCanaries : state.DesiredTotal);
 
     private static bool IsOf(Deployment deployment, Job job) =>
         !job.Stop && job.Version == deployment.JobVersion && job.CreateIndex == deployment.JobCreateIndex;

@@ -96,7 +96,7 @@ public sealed class HealthyUpdateTests
             }
 
             await cluster.AdvanceAsync(900);
-            if (DeploymentRules.AwaitsPromotion(cluster.Deployments[0].TaskGroups!["g"]))
+            if (cluster.Deployments[0].TaskGroups!["g"].AwaitsPromotion)
             {
                 await PromoteAsync(cluster);
                 await cluster.AdvanceAsync(900);
@@ -169,7 +169,7 @@ public sealed class HealthyUpdateTests
             // A system job has no old allocation left to become a canary, so its promotion keeps waiting for the canary of this node.
             var others = cluster.Live.Except(AllocsOn(cluster, node)).ToList();
             var leavesTooFewCanaries = _isSystem
-                && DeploymentRules.AwaitsPromotion(state)
+                && state.AwaitsPromotion
                 && others.TrueForAll(alloc => alloc.Job!.Version == 1)
                 && others.Count(alloc => alloc.DeploymentStatus?.Canary == true) < state.DesiredCanaries;
             return stopsStartingWork || leavesTooFewCanaries;

@@ -1,4 +1,3 @@
-using NomadNodes.Deployments;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -54,7 +53,7 @@ internal sealed class SeedStart(ClockDriver driver, StateStore store, ServerSett
         !HasBatchWork(state)
         && Tables.RecordsOf(state.Deployments).Any(deployment =>
             deployment is { Status: DeploymentStatus.Running, TaskGroups: { } groups }
-            && groups.Values.All(group => group.HealthyAllocs >= group.DesiredTotal && !DeploymentRules.AwaitsPromotion(group)));
+            && groups.Values.All(group => group.HealthyAllocs >= group.DesiredTotal && !group.AwaitsPromotion));
 
     // Batch work could end during the wait for deployments.
     private static bool HasBatchWork(Snapshot state) =>

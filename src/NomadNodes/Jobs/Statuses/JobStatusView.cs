@@ -99,7 +99,7 @@ internal sealed class JobStatusView : IWireForm
         }
 
         var waiting = _latest.IsActive
-            ? (_latest.TaskGroups?.Values ?? []).Where(static state => state is { DesiredCanaries: > 0, Promoted: false }).ToList()
+            ? (_latest.TaskGroups?.Values ?? []).Where(static state => state.AwaitsPromotion).ToList()
             : [];
         w.BeginObject();
         w.Member("ID"u8, _latest.ID);

@@ -80,6 +80,15 @@ internal static class AllocationStates
         public bool IsActive => deployment.Status is DeploymentStatus.Running or DeploymentStatus.Paused;
     }
 
+    extension(DeploymentState state)
+    {
+        public bool AwaitsPromotion => state is { DesiredCanaries: > 0, Promoted: false };
+
+        /// <summary>Gives the group its whole progress deadline again, if that deadline has begun.</summary>
+        public DeploymentState WithNewDeadline(Timestamp now) =>
+            state.RequireProgressBy.IsZero ? state : state with { RequireProgressBy = now.AddNanoseconds(state.ProgressDeadline) };
+    }
+
     extension(Evaluation eval)
     {
         public bool IsTerminal => eval.Status is EvalStatus.Complete or EvalStatus.Failed or EvalStatus.Canceled;
