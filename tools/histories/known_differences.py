@@ -106,6 +106,16 @@ def more_canaries_than_count(change: Change) -> bool:
     return bool(counts) and len(canaries) > counts[-1]
 
 
+def more_canaries_and_moves_than_count(change: Change) -> bool:
+    if "canary" not in change.traits:
+        return False
+    scaled = [step[2] for step in change.past if step[:2] == ["scale", change.job]]
+    counts = [*(scaled[-1:] or change.traits["counts"][:1]), *change.traits["counts"][1:]]
+    placed = Counter(alloc.group for alloc in change.new) - Counter(alloc.group for alloc in change.old)
+    groups = zip("gh", counts, change.after.get(change.job + " queued", ()), strict=False)
+    return change.was_deploying and change.own_action != "scale" and any(placed[name] + queued > count for name, count, queued in groups)
+
+
 def promotion_beside_failed_work(change: Change) -> bool:
     had_canaries, has_canaries = (any("canary" in alloc.marks and alloc.is_live for alloc in allocs) for allocs in (change.old, change.new))
     had_failed = any((alloc.desired, alloc.client) == ("run", "failed") for alloc in change.old)
@@ -146,6 +156,7 @@ DOCUMENTED: list[Trigger] = [
     exit_of_waiting_system_job,
     collection_before_reschedule,
     more_canaries_than_count,
+    more_canaries_and_moves_than_count,
     promotion_beside_failed_work,
     forced_drain_without_room,
     race_of_system_job_for_room,
