@@ -116,6 +116,12 @@ def more_canaries_and_moves_than_count(change: Change) -> bool:
     return change.was_deploying and change.own_action != "scale" and any(placed[name] + queued > count for name, count, queued in groups)
 
 
+def replacement_among_three_versions(change: Change) -> bool:
+    versions = sorted({alloc.version for alloc in change.old if alloc.is_live})
+    has_placed_oldest = any(alloc.client == "pending" and alloc.is_live and alloc.version in versions[:-2] for alloc in change.changed)
+    return "canary" in change.traits and has_placed_oldest
+
+
 def promotion_beside_failed_work(change: Change) -> bool:
     had_canaries, has_canaries = (any("canary" in alloc.marks and alloc.is_live for alloc in allocs) for allocs in (change.old, change.new))
     had_failed = any((alloc.desired, alloc.client) == ("run", "failed") for alloc in change.old)
@@ -157,6 +163,7 @@ DOCUMENTED: list[Trigger] = [
     collection_before_reschedule,
     more_canaries_than_count,
     more_canaries_and_moves_than_count,
+    replacement_among_three_versions,
     promotion_beside_failed_work,
     forced_drain_without_room,
     race_of_system_job_for_room,
