@@ -99,21 +99,15 @@ def collection_before_reschedule(change: Change) -> bool:
     return change.step == ["gc"] and change.traits.get("reschedule") == "late" and is_kept
 
 
-def more_canaries_than_count(change: Change) -> bool:
-    # Only the first group is scaled.
-    counts = [step[2] for step in change.past if step[:2] == ["scale", change.job]]
-    canaries = [alloc for alloc in change.new if alloc.group == "g" and alloc.is_live and "canary" in alloc.marks]
-    return bool(counts) and len(canaries) > counts[-1]
-
-
-def more_canaries_and_moves_than_count(change: Change) -> bool:
+def more_new_work_than_count(change: Change) -> bool:
     if "canary" not in change.traits:
         return False
+    # Only the first group is scaled.
     scaled = [step[2] for step in change.past if step[:2] == ["scale", change.job]]
     counts = [*(scaled[-1:] or change.traits["counts"][:1]), *change.traits["counts"][1:]]
     placed = Counter(alloc.group for alloc in change.new) - Counter(alloc.group for alloc in change.old)
     groups = zip("gh", counts, change.after.get(change.job + " queued", ()), strict=False)
-    return change.was_deploying and change.own_action != "scale" and any(placed[name] + queued > count for name, count, queued in groups)
+    return change.own_action != "scale" and any(placed[name] + queued > count for name, count, queued in groups)
 
 
 def replacement_among_three_versions(change: Change) -> bool:
@@ -161,8 +155,7 @@ DOCUMENTED: list[Trigger] = [
     update_on_overfull_node,
     exit_of_waiting_system_job,
     collection_before_reschedule,
-    more_canaries_than_count,
-    more_canaries_and_moves_than_count,
+    more_new_work_than_count,
     replacement_among_three_versions,
     promotion_beside_failed_work,
     forced_drain_without_room,

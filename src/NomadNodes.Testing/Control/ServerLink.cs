@@ -127,25 +127,33 @@ internal sealed class ServerLink : IDisposable
 
     /// <summary>Sends a request and returns the response, successful or not.</summary>
     /// <exception cref="NomadTimeoutException">The server neither responds nor makes progress.</exception>
-    public Task<LinkResponse> ExchangeAsync(HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken) =>
-        ExchangeAsync(method, path, body, isOfHandle: true, cancellationToken);
-
-    /// <summary>Reads something for the fixture itself, which <see cref="IsCalling"/> does not take for work of the service.</summary>
-    public async Task<T> GetForFixtureAsync<T>(string path, CancellationToken cancellationToken) =>
-        (await ExchangeAsync(HttpMethod.Get, path, null, isOfHandle: false, cancellationToken)).Checked().Read<T>();
-
-    private async Task<LinkResponse> ExchangeAsync(
-        HttpMethod method, string path, byte[]? body, bool isOfHandle, CancellationToken cancellationToken)
+    public async Task<LinkResponse> ExchangeAsync(HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken)
     {
-        ThrowIfEnded();
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _ended);
-        var kind = KindOf(path);
-        var counted = isOfHandle && kind is not CallKind.Wait ? 1 : 0;
+        var counted = KindOf(path) is CallKind.Wait ? 0 : 1;
         Interlocked.Add(ref _calls, counted);
         try
         {
+            return await ExchangeUncountedAsync(method, path, body, cancellationToken);
+        }
+        finally
+        {
+            Interlocked.Add(ref _calls, -counted);
+        }
+    }
+
+    /// <summary>Reads something for the fixture itself, which <see cref="IsCalling"/> does not take for work of the service.</summary>
+    public async Task<T> GetForFixtureAsync<T>(string path, CancellationToken cancellationToken) =>
+        (await ExchangeUncountedAsync(HttpMethod.Get, path, null, cancellationToken)).Checked().Read<T>();
+
+    private async Task<LinkResponse> ExchangeUncountedAsync(
+        HttpMethod method, string path, byte[]? body, CancellationToken cancellationToken)
+    {
+        ThrowIfEnded();
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _ended);
+        try
+        {
             var call = CallAsync(method, path, body, either.Token);
-            await new ServerProgress(_http, Patience, RealTime).WaitAsync(call, kind, $"{method} {path}");
+            await new ServerProgress(_http, Patience, RealTime).WaitAsync(call, KindOf(path), $"{method} {path}");
             return await call;
         }
         catch (NomadTimeoutException)
@@ -161,10 +169,6 @@ internal sealed class ServerLink : IDisposable
         catch (HttpRequestException error)
         {
             throw NomadControlException.Unanswered(method, path, _target, error);
-        }
-        finally
-        {
-            Interlocked.Add(ref _calls, -counted);
         }
     }
 

@@ -1,6 +1,6 @@
 namespace NomadNodes.Model;
 
-/// <summary>Derives the state of an allocation from its statuses.</summary>
+/// <summary>Derives the states of allocations, deployments and evaluations from their fields.</summary>
 internal static class AllocationStates
 {
     // The members are public because SDK 10.0.100 cannot read an internal extension property from another assembly (CS0570).
@@ -84,9 +84,12 @@ internal static class AllocationStates
     {
         public bool AwaitsPromotion => state is { DesiredCanaries: > 0, Promoted: false };
 
+        /// <summary>Starts the group's progress deadline. Nomad: a deadline of 0 never passes.</summary>
+        public DeploymentState WithDeadlineFrom(Timestamp now) =>
+            state.ProgressDeadline > 0 ? state with { RequireProgressBy = now.AddNanoseconds(state.ProgressDeadline) } : state;
+
         /// <summary>Gives the group its whole progress deadline again, if that deadline has begun.</summary>
-        public DeploymentState WithNewDeadline(Timestamp now) =>
-            state.RequireProgressBy.IsZero ? state : state with { RequireProgressBy = now.AddNanoseconds(state.ProgressDeadline) };
+        public DeploymentState WithNewDeadline(Timestamp now) => state.RequireProgressBy.IsZero ? state : state.WithDeadlineFrom(now);
     }
 
     extension(Evaluation eval)
