@@ -11,6 +11,9 @@ internal sealed class CommandOutput : TextWriter
 {
     private const int MaxCharacters = 32 * 1024;
 
+    // A progress bar can be one endless line. If it were kept back, it would push the errors out of the report in the end.
+    private const int LongestWholeLine = 4096;
+
     // A process that the command has left behind can keep the pipes open.
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(2);
 
@@ -28,7 +31,12 @@ internal sealed class CommandOutput : TextWriter
     {
         lock (_lock)
         {
-            Append(_text, buffer.AsSpan(index, count));
+            _text.Append(buffer, index, count);
+            if (_text.Length > 2 * MaxCharacters)
+            {
+                _text.Remove(0, _text.Length - MaxCharacters);
+                _isCut = true;
+            }
         }
     }
 
@@ -84,23 +92,13 @@ internal sealed class CommandOutput : TextWriter
         lock (_lock)
         {
             var end = text.LastIndexOf('\n') + 1;
-            if (end > 0)
+            if (end > 0 || line.Length > LongestWholeLine)
             {
                 Write(line.Append(text[..end]).ToString());
                 line.Clear();
             }
 
-            Append(line, text[end..]);
-        }
-    }
-
-    private void Append(StringBuilder kept, ReadOnlySpan<char> text)
-    {
-        kept.Append(text);
-        if (kept.Length > 2 * MaxCharacters)
-        {
-            kept.Remove(0, kept.Length - MaxCharacters);
-            _isCut = true;
+            line.Append(text[end..]);
         }
     }
 }

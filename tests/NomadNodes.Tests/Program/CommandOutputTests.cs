@@ -51,7 +51,25 @@ public sealed class CommandOutputTests : IDisposable
 
         Assert.StartsWith("(The start of the output is left out.)\n", shown, StringComparison.Ordinal);
         Assert.EndsWith($"{character}end", shown, StringComparison.Ordinal);
-        Assert.InRange(shown.Length, 32_000, 66_000);
+        Assert.InRange(shown.Length, 32_000, 75_000);
+    }
+
+    [Fact]
+    public async Task EndlessLine_DoesNotDisplaceLaterErrors()
+    {
+        async IAsyncEnumerable<string> Progress()
+        {
+            for (var part = 0; part < 62; part++)
+            {
+                yield return new string('\r', 1000);
+            }
+
+            await _output.CopyAsync(new StringReader($"{new string('!', 5000)}\nthe error\n"));
+        }
+
+        await _output.CopyAsync(new PartReader(Progress()));
+
+        Assert.Contains("the error", _output.ToString(), StringComparison.Ordinal);
     }
 
     private async Task<string> ShowBeforeTheEndAsync(params string[] parts)
