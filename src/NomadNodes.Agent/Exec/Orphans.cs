@@ -18,6 +18,9 @@ internal sealed class Orphans : IDisposable
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
+    // The environment of a process is empty while it loads another program. After env -i, it stays empty.
+    private static readonly TimeSpan LongestLoad = TimeSpan.FromMilliseconds(250);
+
     private readonly Lock _lock = new();
     private readonly bool _isAdopting = OperatingSystem.IsLinux()
         && File.Exists($"{Threads}/{Environment.ProcessId}/children")
@@ -70,8 +73,15 @@ internal sealed class Orphans : IDisposable
         var waited = Stopwatch.StartNew();
         HashSet<int> asked = [];
         // The end of an orphan makes its children orphans. One of another user cannot be ended.
-        while (FindOrphans(mark) is { Count: > 0 } running && waited.Elapsed < 2 * Grace)
+        while (waited.Elapsed < 2 * Grace)
         {
+            var mayStillLoad = waited.Elapsed < LongestLoad;
+            var (running, hasUnknown) = FindOrphans(mark);
+            if (running.Count == 0 && !(hasUnknown && mayStillLoad))
+            {
+                return;
+            }
+
             var signal = waited.Elapsed < Grace ? UnixSignals.Terminate : UnixSignals.Kill;
             foreach (var orphan in running.Where(orphan => asked.Add(orphan) || signal == UnixSignals.Kill))
             {
@@ -84,26 +94,34 @@ internal sealed class Orphans : IDisposable
 
     public void Dispose() => _childEnded?.Dispose();
 
-    private static bool HasMark(int child, string mark)
+    private static string[]? EnvironmentOf(int child)
     {
         try
         {
-            return File.ReadAllText($"/proc/{child}/environ").Split('\0').Contains(mark);
+            return File.ReadAllText($"/proc/{child}/environ").Split('\0', StringSplitOptions.RemoveEmptyEntries);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // The process has ended, or belongs to another user.
-            return false;
+            return null;
         }
     }
 
     /// <summary>A process can drop its mark. It is ended as soon as it cannot belong to anything else.</summary>
-    private List<int> FindOrphans(string mark)
+    /// <returns>The orphans of the command, and whether a child without an environment can be a further one.</returns>
+    private (List<int> Orphans, bool HasUnknown) FindOrphans(string mark)
     {
         lock (_lock)
         {
+            var children = Collect();
             var ownsAll = _marks.Count == 0 && !_hasForeignChildren;
-            return Collect().FindAll(child => ownsAll || HasMark(child, mark));
+            if (ownsAll)
+            {
+                return (children, HasUnknown: false);
+            }
+
+            var environments = children.Distinct().ToDictionary(child => child, EnvironmentOf);
+            return (children.FindAll(child => environments[child]?.Contains(mark) is true), environments.Values.Any(names => names is []));
         }
     }
 
