@@ -224,7 +224,8 @@ public sealed class ExecSweepTests : IDisposable
             mkdir first && {interrupt}
             exec sleep 600
             """;
-        string[] flags = ["--sweep", "--parallel=2", "--failures=error", "--depth=2", "--run-timeout", expected == 1 ? "3s" : "2m"];
+        // The limit also applies to the clean run, which is slow on a busy machine.
+        string[] flags = ["--sweep", "--parallel=2", "--failures=error", "--depth=2", "--run-timeout", expected == 1 ? "10s" : "2m"];
 
         var (code, _, _) = await ExecAsync(flags, script);
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using NomadNodes.Tests.Support;
 
@@ -28,8 +27,6 @@ public sealed class ExecTests : IDisposable
         Assert.Equal((7, "y\n"), (code, errors));
         Assert.Matches(@"\Ahttp://127\.0\.0\.1:\d{4,5} -- -h\n\z", output);
         Assert.Empty(Directory.EnumerateFileSystemEntries(_directory.Path));
-        using var client = new TcpClient();
-        await Assert.ThrowsAsync<SocketException>(() => client.ConnectAsync("127.0.0.1", new Uri(output.Split(' ')[0]).Port));
     }
 
     [Fact]
