@@ -63,6 +63,20 @@ public sealed class ServicePauseTests
     }
 
     [Fact]
+    public async Task Callback_CanBlockUntilAnotherTimer_WhenSomeoneElseAdvancesTheClock()
+    {
+        await using var nomad = await NomadServer.StartAsync(Manual);
+        await using var other = NomadServer.Connect(nomad.Address);
+        var (time, done) = (nomad.Clock.Provider, new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
+        var later = Task.Delay(2 * Tick, time);
+        await using var timer = time.CreateTimer(_ => done.SetResult(later.Wait(Timeouts.TooLong)), null, Tick, Timeout.InfiniteTimeSpan);
+
+        await other.Clock.AdvanceAsync(10 * Tick);
+
+        Assert.True(await done.Task);
+    }
+
+    [Fact]
     public async Task WaitOfAHandle_EndsAtTheTimeOfItsEvent()
     {
         await using var nomad = await NomadServer.StartAsync(Manual);

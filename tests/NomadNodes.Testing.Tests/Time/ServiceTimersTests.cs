@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Tests.Support;
 
@@ -5,34 +6,71 @@ namespace NomadNodes.Testing.Tests.Time;
 
 public sealed class ServiceTimersTests
 {
-    private static readonly TimeSpan LongerThanABlock = TimeSpan.FromMilliseconds(150);
+    private static readonly TimeSpan LongerThanABlock = TimeSpan.FromSeconds(1);
+
+    private readonly FakeTimeProvider _realTime = new();
+    private readonly TaskCompletionSource _mayReturn = new();
+    private readonly ServiceTimers _timers;
+
+    public ServiceTimersTests() => _timers = new ServiceTimers(_realTime);
 
     [Fact]
-    public void Callback_CountsAsBlocked_OnlyOutsideTheProvider()
+    public void Callback_CountsAsBlocked_WhenItHasWaitedForAWhile()
     {
-        var timers = new ServiceTimers();
-        var (isInProvider, mayLeave, mayReturn) = (new TaskCompletionSource(), new TaskCompletionSource(), new TaskCompletionSource());
-        timers.Set(new ServiceTimers.Entry(Block), due: TimeSpan.Zero, period: TimeSpan.Zero);
-        timers.FireUntil(TimeSpan.Zero, onlyFirst: false);
-        Assert.True(SpinWait.SpinUntil(() => isInProvider.Task.IsCompleted, Timeouts.TooLong));
+        FireUntilItWaits(_mayReturn.Task.Wait);
 
-        var isBlockedInside = SpinWait.SpinUntil(() => !timers.IsFiring, LongerThanABlock);
-        mayLeave.SetResult();
-        var isBlockedOutside = SpinWait.SpinUntil(() => !timers.IsFiring, Timeouts.TooLong);
-        mayReturn.SetResult();
+        // Each reading of the time advances it.
+        _realTime.AutoAdvanceAmount = LongerThanABlock;
+        var isBlocked = SpinWait.SpinUntil(() => !_timers.IsFiring, Timeouts.TooLong);
+        _mayReturn.SetResult();
 
-        Assert.False(isBlockedInside);
-        Assert.True(isBlockedOutside);
+        Assert.True(isBlocked);
+    }
 
-        void Block()
+    [Fact]
+    public void SlowCallback_IsAtWork_WhenItBeginsToWait()
+    {
+        FireUntilItWaits(() =>
         {
-            using (timers.BeginProviderCall())
-            {
-                isInProvider.SetResult();
-                mayLeave.Task.Wait();
-            }
+            _realTime.Advance(LongerThanABlock);
+            _mayReturn.Task.Wait();
+        });
 
-            mayReturn.Task.Wait();
-        }
+        var isFiring = _timers.IsFiring;
+        _mayReturn.SetResult();
+
+        Assert.True(isFiring);
+    }
+
+    [Fact]
+    public void Callback_IsAtWork_WhileItWaitsInTheProvider()
+    {
+        FireUntilItWaits(() =>
+        {
+            using var call = _timers.BeginProviderCall();
+            _mayReturn.Task.Wait();
+        });
+
+        var isFiringAtFirst = _timers.IsFiring;
+        _realTime.Advance(LongerThanABlock);
+        var isFiringLater = _timers.IsFiring;
+        _mayReturn.SetResult();
+
+        Assert.True(isFiringAtFirst);
+        Assert.True(isFiringLater);
+    }
+
+    private void FireUntilItWaits(Action callback)
+    {
+        Thread? thread = null;
+        var timer = new ServiceTimers.Entry(() =>
+        {
+            Volatile.Write(ref thread, Thread.CurrentThread);
+            callback();
+        });
+        _timers.Set(timer, due: TimeSpan.Zero, period: TimeSpan.Zero);
+        _timers.FireUntil(TimeSpan.Zero, onlyFirst: false);
+        bool IsWaiting() => Volatile.Read(ref thread)?.ThreadState.HasFlag(ThreadState.WaitSleepJoin) is true;
+        Assert.True(SpinWait.SpinUntil(IsWaiting, Timeouts.TooLong));
     }
 }

@@ -32,7 +32,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
         _ = ReadRegularlyAsync();
     }
 
-    public ServiceTimers Timers { get; } = new();
+    public ServiceTimers Timers { get; } = new(System);
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
@@ -190,6 +190,7 @@ internal sealed class ClusterTimeProvider : TimeProvider
         while (!_link.IsEnded)
         {
             await Task.Delay(ReadInterval);
+            Timers.PassBlockedCallback();
             try
             {
                 var reading = await ClockReading.TakeForServiceAsync(_link);

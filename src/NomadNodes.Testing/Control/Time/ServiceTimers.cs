@@ -1,12 +1,11 @@
-using System.Diagnostics;
-
 namespace NomadNodes.Testing.Control;
 
 /// <summary>
 /// The timers of the service. They fire one after another on the thread pool, ordered by time and then by the order in which they were
 /// set. Their times are those of <see cref="ClockReading.Elapsed"/>. This type is thread-safe.
 /// </summary>
-internal sealed class ServiceTimers
+/// <param name="realTime">Measures for how long a callback blocks its thread.</param>
+internal sealed class ServiceTimers(TimeProvider realTime)
 {
     // The code after an await runs inside the callback. If it blocks, it may wait for another timer.
     private static readonly TimeSpan LongestBlock = TimeSpan.FromMilliseconds(50);
@@ -98,9 +97,18 @@ internal sealed class ServiceTimers
         }
     }
 
+    /// <summary>Lets the next timer fire if a callback is blocked. Only repeated calls find that.</summary>
+    public void PassBlockedCallback()
+    {
+        lock (_lock)
+        {
+            BeginFiring();
+        }
+    }
+
     private void BeginFiring()
     {
-        if (_firing is { IsBlocked: true })
+        if (_firing is { } firing && IsBlocked(firing))
         {
             _firing = null;
         }
@@ -110,6 +118,13 @@ internal sealed class ServiceTimers
             _firing = new Firing();
             ThreadPool.UnsafeQueueUserWorkItem(Fire, _firing, preferLocal: false);
         }
+    }
+
+    /// <summary>Counts from the first look that finds the thread waiting, because a slow callback can wait briefly for a lock.</summary>
+    private bool IsBlocked(Firing firing)
+    {
+        firing.WaitingSince = firing.IsWaiting ? firing.WaitingSince ?? realTime.GetTimestamp() : null;
+        return firing.WaitingSince is { } since && realTime.GetElapsedTime(since) > LongestBlock;
     }
 
     private void Fire(Firing firing)
@@ -139,7 +154,7 @@ internal sealed class ServiceTimers
             }
 
             firing.Thread = Thread.CurrentThread;
-            firing.Since = Stopwatch.GetTimestamp();
+            firing.WaitingSince = null;
             var ((due, _), timer) = _due.First();
             // Like a timer of the system, a late one does not make up for the periods that it has missed.
             var period = timer.Period.Ticks;
@@ -171,18 +186,15 @@ internal sealed class ServiceTimers
         public void Dispose() => _firing?.IsInProvider = false;
     }
 
-    /// <summary>The work item that calls the callbacks, and the start of the present call.</summary>
+    /// <summary>The work item that calls the callbacks.</summary>
     internal sealed class Firing
     {
         public bool IsInProvider { get; set; }
 
         public Thread? Thread { get; set; }
 
-        public long Since { get; set; }
+        public long? WaitingSince { get; set; }
 
-        public bool IsBlocked =>
-            Thread?.ThreadState.HasFlag(System.Threading.ThreadState.WaitSleepJoin) is true
-            && !IsInProvider
-            && Stopwatch.GetElapsedTime(Since) > LongestBlock;
+        public bool IsWaiting => !IsInProvider && Thread?.ThreadState.HasFlag(ThreadState.WaitSleepJoin) is true;
     }
 }
