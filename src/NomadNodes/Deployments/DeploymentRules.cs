@@ -80,9 +80,14 @@ internal static class DeploymentRules
     /// <summary>Gets the number of healthy allocations.</summary>
     public static long Healthy(Deployment deployment) => (deployment.TaskGroups?.Values ?? []).Sum(state => state.HealthyAllocs);
 
-    /// <summary>Nomad: a canary that has ended does not count for a promotion, although HealthyAllocs still includes it.</summary>
+    /// <summary>
+    /// Nomad: only live canaries count for a promotion. HealthyAllocs also includes those that have ended, and the allocation that a system
+    /// job gets on a new node.
+    /// </summary>
     public static long HealthyCanaries(Deployment deployment, string group, IEnumerable<Allocation> allocs) => allocs.Count(alloc =>
-        alloc is { IsTerminal: false, DeploymentStatus.Healthy: true } && alloc.DeploymentID == deployment.ID && alloc.TaskGroup == group);
+        alloc is { IsTerminal: false, DeploymentStatus: { Canary: true, Healthy: true } }
+        && alloc.DeploymentID == deployment.ID
+        && alloc.TaskGroup == group);
 
     // Nomad: all groups with canaries must be ready for promotion.
     private static bool PromotesItself(Deployment deployment, IEnumerable<Allocation> allocs)

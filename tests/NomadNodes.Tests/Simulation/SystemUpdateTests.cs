@@ -98,6 +98,41 @@ public sealed class SystemUpdateTests
         Assert.Equal(2, StateOf(cluster).HealthyAllocs);
     }
 
+    [Fact]
+    public async Task NodeThatReturnsAfterTheDeployment_GetsNoCanary()
+    {
+        const string Patient = Halves + """, "Disconnect": {"LostAfter": 3600000000000} """;
+        await using var cluster = await LiveCluster.StartAsync(nodes: 3, new() { Realistic = true });
+        await RegisterAsync(cluster, Patient, revision: 0, seconds: 60);
+        await cluster.SilenceAsync(1, silent: true);
+        await cluster.AdvanceAsync(180);
+        await RegisterAsync(cluster, Patient, revision: 1, seconds: 60);
+        await cluster.Bench.Get<DeploymentActions>().PromoteAsync(cluster.Deployments[0].ID, groups: null);
+        await cluster.AdvanceAsync(60);
+        await LoseAsync(cluster, cluster.Live.First(alloc => alloc.Job!.Version == 1));
+        Assert.Equal(DeploymentStatus.Successful, cluster.Deployments[0].Status);
+
+        await cluster.SilenceAsync(1, silent: false);
+        await cluster.AdvanceAsync(180);
+
+        Assert.All(cluster.Live, alloc => Assert.Equal(1UL, alloc.Job!.Version));
+        Assert.DoesNotContain(cluster.Live, alloc => alloc.DeploymentStatus is { Canary: true });
+    }
+
+    [Fact]
+    public async Task AllocationOnANewNode_DoesNotCountForThePromotion()
+    {
+        await using var cluster = await BeginUpdateAsync(nodes: 2, Halves);
+        var canary = cluster.Live.Single(alloc => alloc.Job!.Version == 1);
+        await cluster.RegisterNodeAsync(3);
+        await cluster.AdvanceAsync(60);
+
+        await LoseAsync(cluster, canary, seconds: 0);
+
+        var promotion = await cluster.Bench.Get<DeploymentActions>().PromoteAsync(cluster.Deployments[0].ID, groups: null);
+        Assert.Contains("has 0/1 healthy allocations", promotion.Error?.Text, StringComparison.Ordinal);
+    }
+
     private static async Task<LiveCluster> BeginUpdateAsync(int nodes, string group, double seconds = 60)
     {
         var cluster = await LiveCluster.StartAsync(nodes, new() { UseJobTimes = true });
@@ -112,10 +147,10 @@ public sealed class SystemUpdateTests
         await cluster.AdvanceAsync(seconds);
     }
 
-    private static async Task LoseAsync(LiveCluster cluster, Allocation alloc)
+    private static async Task LoseAsync(LiveCluster cluster, Allocation alloc, double seconds = 60)
     {
         await cluster.Bench.Get<NodeAgents>().ReportStatusAsync(UuidKey.Of(alloc.NodeID), NodeStatus.Down);
-        await cluster.AdvanceAsync(60);
+        await cluster.AdvanceAsync(seconds);
     }
 
     private static DeploymentState StateOf(LiveCluster cluster) => cluster.Deployments[0].TaskGroups!["g"];

@@ -20,12 +20,16 @@ internal sealed class SystemUpdate(
     internal List<Allocation> InPlace { get; } = [];
 
     /// <summary>
-    /// Gets whether allocations of an older version exist. The healthy ones of a deployment do not show that, because they include those of
-    /// nodes that have left.
+    /// Gets whether a candidate node has an allocation of an older version. The healthy ones of a deployment do not show that, because they
+    /// include those of nodes that have left. Nomad: those can complete a deployment while its last allocation still starts.
     /// </summary>
     internal bool HasOldVersions { get; private set; }
 
     internal bool HasDeployment => staggered is null && DeploymentPlan.HasRollingUpdate(job, group);
+
+    /// <summary>Nomad: a node that returns after the deployment's end gets no canary.</summary>
+    private bool BeginsWithCanaries =>
+        HasDeployment && group.Update!.Canary > 0 && !deployments.IsOver && deployments.StateOf(group.Name) is not { Promoted: true };
 
     internal bool NeedsReplacement(Allocation alloc) =>
         alloc.Job is not { } old || SpecChanges.NeedReplacement(old, job, group.Name, run.Inputs.Version);
@@ -40,7 +44,7 @@ internal sealed class SystemUpdate(
             changes.Counts.InPlaceUpdate++;
             changes.Counts.Place += job.Type == JobType.Sysbatch ? 0 : 1;
         }
-        else if (HasDeployment && group.Update!.Canary > 0 && deployments.StateOf(group.Name) is not { Promoted: true })
+        else if (BeginsWithCanaries)
         {
             _awaitingCanaries.Add((node, alloc));
         }
