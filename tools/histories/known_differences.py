@@ -12,7 +12,8 @@ class Change:
 
     def __init__(self, history: History, states: list[State], index: int, job: str) -> None:
         self.history, self.job, self.traits, self.step = history, job, history.jobs[job], history.steps[index]
-        self.past = history.steps[:index]
+        # The earlier steps, each with the state before it.
+        self.past = list(zip(history.steps[:index], states, strict=False))
         self.before, self.after = states[index:index + 2]
         self.old: list[Alloc] = self.before[job + " allocs"]
         self.new: list[Alloc] = self.after[job + " allocs"]
@@ -20,7 +21,7 @@ class Change:
         self.has_count = "counts" in self.traits
         self.own_action: str | None = self.step[0] if self.step[1:2] == [job] else None
         self.changed: list[Alloc] = list(Counter(self.new) - Counter(self.old))
-        self.was_deploying = any(status == "running" for _, status in self.before[job + " deployments"])
+        self.was_deploying = is_deploying(self.before, job)
         self.was_updating = len({alloc.version for alloc in self.old if alloc.desired == "run"}) > 1
         self.is_queued = any(self.after.get(job + " queued", ()))
         # These are names of nodes.
@@ -32,6 +33,10 @@ class Change:
 
 
 Trigger = Callable[[Change], bool]
+
+
+def is_deploying(state: State, job: str) -> bool:
+    return any(status == "running" for _, status in state[job + " deployments"])
 
 
 def nodes_of(state: State) -> dict[str, Node]:
@@ -99,14 +104,23 @@ def collection_before_reschedule(change: Change) -> bool:
     return change.step == ["gc"] and change.traits.get("reschedule") == "late" and is_kept
 
 
+def counts_of(change: Change) -> list[int]:
+    """Only the first group is scaled. Nomad refuses that during a deployment, and the next update then sends the count."""
+    stored = wanted = change.traits["counts"][0]
+    for step, before in change.past:
+        if step[:2] == ["scale", change.job]:
+            wanted = step[2]
+            stored = stored if is_deploying(before, change.job) else wanted
+        elif step[:2] == ["update", change.job]:
+            stored = wanted
+    return [wanted if change.own_action == "update" else stored, *change.traits["counts"][1:]]
+
+
 def more_new_work_than_count(change: Change) -> bool:
     if "canary" not in change.traits:
         return False
-    # Only the first group is scaled.
-    scaled = [step[2] for step in change.past if step[:2] == ["scale", change.job]]
-    counts = [*(scaled[-1:] or change.traits["counts"][:1]), *change.traits["counts"][1:]]
     placed = Counter(alloc.group for alloc in change.new) - Counter(alloc.group for alloc in change.old)
-    groups = zip("gh", counts, change.after.get(change.job + " queued", ()), strict=False)
+    groups = zip("gh", counts_of(change), change.after.get(change.job + " queued", ()), strict=False)
     return change.own_action != "scale" and any(placed[name] + queued > count for name, count, queued in groups)
 
 
