@@ -120,8 +120,19 @@ internal sealed class Orphans : IDisposable
                 return (children, HasUnknown: false);
             }
 
-            var environments = children.Distinct().ToDictionary(child => child, EnvironmentOf);
-            return (children.FindAll(child => environments[child]?.Contains(mark) is true), environments.Values.Any(names => names is []));
+            List<int> orphans = [];
+            var hasUnknown = false;
+            foreach (var child in children)
+            {
+                var variables = EnvironmentOf(child);
+                hasUnknown |= variables is [];
+                if (variables?.Contains(mark) is true)
+                {
+                    orphans.Add(child);
+                }
+            }
+
+            return (orphans, hasUnknown);
         }
     }
 

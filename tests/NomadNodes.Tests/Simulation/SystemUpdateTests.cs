@@ -8,6 +8,7 @@ namespace NomadNodes.Tests.Simulation;
 public sealed class SystemUpdateTests
 {
     private const string Halves = """ "Update": {"MaxParallel": 4, "Canary": 50} """;
+    private const string Patient = """ "Disconnect": {"LostAfter": 3600000000000} """;
 
     [Fact]
     public async Task Update_Continues_WhenTheNodeThatItIsUpdatingIsLost()
@@ -84,7 +85,6 @@ public sealed class SystemUpdateTests
     [Fact]
     public async Task Deployment_IncludesANodeThatReturnsFromADisconnection()
     {
-        const string Patient = """ "Disconnect": {"LostAfter": 3600000000000} """;
         await using var cluster = await LiveCluster.StartAsync(nodes: 2, new() { Realistic = true });
         await RegisterAsync(cluster, Patient, revision: 0, seconds: 60);
         await cluster.SilenceAsync(1, silent: true);
@@ -101,12 +101,12 @@ public sealed class SystemUpdateTests
     [Fact]
     public async Task NodeThatReturnsAfterTheDeployment_GetsNoCanary()
     {
-        const string Patient = Halves + """, "Disconnect": {"LostAfter": 3600000000000} """;
+        const string Group = $"{Halves}, {Patient}";
         await using var cluster = await LiveCluster.StartAsync(nodes: 3, new() { Realistic = true });
-        await RegisterAsync(cluster, Patient, revision: 0, seconds: 60);
+        await RegisterAsync(cluster, Group, revision: 0, seconds: 60);
         await cluster.SilenceAsync(1, silent: true);
         await cluster.AdvanceAsync(180);
-        await RegisterAsync(cluster, Patient, revision: 1, seconds: 60);
+        await RegisterAsync(cluster, Group, revision: 1, seconds: 60);
         await cluster.Bench.Get<DeploymentActions>().PromoteAsync(cluster.Deployments[0].ID, groups: null);
         await cluster.AdvanceAsync(60);
         await LoseAsync(cluster, cluster.Live.First(alloc => alloc.Job!.Version == 1));
@@ -115,7 +115,7 @@ public sealed class SystemUpdateTests
         await cluster.SilenceAsync(1, silent: false);
         await cluster.AdvanceAsync(180);
 
-        Assert.All(cluster.Live, alloc => Assert.Equal(1UL, alloc.Job!.Version));
+        Assert.Equal([1UL, 1UL], cluster.Live.Select(alloc => alloc.Job!.Version));
         Assert.DoesNotContain(cluster.Live, alloc => alloc.DeploymentStatus is { Canary: true });
     }
 

@@ -190,7 +190,8 @@ internal sealed class ClusterTimeProvider : TimeProvider
         while (!_link.IsEnded)
         {
             await Task.Delay(ReadInterval);
-            Timers.PassBlockedCallback();
+            // If someone else has advanced a manual clock, nothing else finds a blocked callback.
+            Timers.BeginFiring();
             try
             {
                 var reading = await ClockReading.TakeForServiceAsync(_link);

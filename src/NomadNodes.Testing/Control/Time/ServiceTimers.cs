@@ -97,34 +97,22 @@ internal sealed class ServiceTimers(TimeProvider realTime)
         }
     }
 
-    /// <summary>Lets the next timer fire if a callback is blocked. Only repeated calls find that.</summary>
-    public void PassBlockedCallback()
+    /// <summary>Begins to fire the released timers, unless a callback is at work. Only repeated calls find that one is blocked.</summary>
+    public void BeginFiring()
     {
         lock (_lock)
         {
-            BeginFiring();
-        }
-    }
+            if (_firing?.MeasureWait(realTime) > LongestBlock)
+            {
+                _firing = null;
+            }
 
-    private void BeginFiring()
-    {
-        if (_firing is { } firing && IsBlocked(firing))
-        {
-            _firing = null;
+            if (IsAnyReleased && _firing is null)
+            {
+                _firing = new Firing();
+                ThreadPool.UnsafeQueueUserWorkItem(Fire, _firing, preferLocal: false);
+            }
         }
-
-        if (IsAnyReleased && _firing is null)
-        {
-            _firing = new Firing();
-            ThreadPool.UnsafeQueueUserWorkItem(Fire, _firing, preferLocal: false);
-        }
-    }
-
-    /// <summary>Counts from the first look that finds the thread waiting, because a slow callback can wait briefly for a lock.</summary>
-    private bool IsBlocked(Firing firing)
-    {
-        firing.WaitingSince = firing.IsWaiting ? firing.WaitingSince ?? realTime.GetTimestamp() : null;
-        return firing.WaitingSince is { } since && realTime.GetElapsedTime(since) > LongestBlock;
     }
 
     private void Fire(Firing firing)
@@ -195,6 +183,12 @@ internal sealed class ServiceTimers(TimeProvider realTime)
 
         public long? WaitingSince { get; set; }
 
-        public bool IsWaiting => !IsInProvider && Thread?.ThreadState.HasFlag(ThreadState.WaitSleepJoin) is true;
+        /// <summary>Counts from the first call that finds a wait, because a slow callback can wait briefly for a lock.</summary>
+        public TimeSpan MeasureWait(TimeProvider time)
+        {
+            var isWaiting = !IsInProvider && Thread?.ThreadState.HasFlag(ThreadState.WaitSleepJoin) is true;
+            WaitingSince = isWaiting ? WaitingSince ?? time.GetTimestamp() : null;
+            return WaitingSince is { } since ? time.GetElapsedTime(since) : TimeSpan.Zero;
+        }
     }
 }

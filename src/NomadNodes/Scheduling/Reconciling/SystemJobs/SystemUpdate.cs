@@ -21,7 +21,7 @@ internal sealed class SystemUpdate(
 
     /// <summary>
     /// Gets whether a candidate node has an allocation of an older version. The healthy ones of a deployment do not show that, because they
-    /// include those of nodes that have left. Nomad: those can complete a deployment while its last allocation still starts.
+    /// include those of nodes that have left.
     /// </summary>
     internal bool HasOldVersions { get; private set; }
 
