@@ -131,7 +131,9 @@ internal sealed class GroupUpdate(
             return int.MaxValue;
         }
 
-        var deployed = allocs.Kept.FindAll(alloc => alloc.DeploymentID == deployments.CurrentId);
+        // An allocation that has failed or whose node is away keeps its turn until it is replaced.
+        List<Allocation> staying = [.. allocs.Kept, .. allocs.RescheduleLater, .. allocs.Disconnecting];
+        var deployed = staying.FindAll(alloc => alloc.DeploymentID == deployments.CurrentId);
         if (deployments.IsHalted || deployed.Exists(alloc => alloc.DeploymentStatus?.Healthy == false))
         {
             return 0;
