@@ -46,9 +46,41 @@ public sealed class AutoRevertTests
         Assert.Equal((0UL, description), (cluster.FindJob()!.Version, Assert.Single(cluster.Deployments).StatusDescription));
     }
 
-    private static async Task<LiveCluster> StableAsync(string group)
+    [Theory]
+    [InlineData("1.6")]
+    [InlineData("1.11")]
+    [InlineData("2.0")]
+    public async Task ScaledJob_KeepsItsCount_IfItsDeploymentFails(string version)
     {
-        var cluster = await LiveCluster.StartAsync(nodes: 1);
+        await using var cluster = await StableAsync(Group, version);
+
+        await cluster.ScaleAsync(100);
+        await cluster.AdvanceAsync(60);
+
+        var job = cluster.FindJob()!;
+        Assert.Equal((1UL, true, 100L), (job.Version, job.Stable, job.TaskGroups![0].Count));
+        Assert.Contains("not rolling back to stable job version 1", cluster.Deployments[0].StatusDescription, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task StableVersion_ComesBack_AfterSixNewerOnes()
+    {
+        await using var cluster = await StableAsync(Group);
+        for (var version = 1; version <= 6; version++)
+        {
+            await cluster.RegisterAsync(Group, task: $$""" "Resources": {"CPU": {{9000 + version}} } """);
+        }
+
+        await RegisterTooLargeAsync(cluster, Group);
+        await FailAsync(cluster);
+
+        var job = cluster.FindJob()!;
+        Assert.Equal((8UL, 100L), (job.Version, job.TaskGroups![0].Tasks![0].Resources!.CPU));
+    }
+
+    private static async Task<LiveCluster> StableAsync(string group, string version = "2.0")
+    {
+        var cluster = await LiveCluster.StartAsync(nodes: 1, version: version);
         await cluster.RegisterAsync(group);
         await cluster.AdvanceAsync(60);
         Assert.True(cluster.FindJob()!.Stable);

@@ -4,6 +4,7 @@ using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Tests.Jobs;
+using NomadNodes.Tests.Model;
 using NomadNodes.Tests.Scheduling;
 
 namespace NomadNodes.Tests.Simulation;
@@ -56,6 +57,13 @@ internal sealed class LiveCluster : IAsyncDisposable
     {
         var job = JobCanonical.Of(SentJobs.Read(json), "global", "default");
         Assert.Null((await _bench.Get<JobWriteService>().RegisterAsync(new JobRegistrationRequest(job))).Error);
+        await _bench.SettleAsync();
+    }
+
+    public async Task ScaleAsync(int count)
+    {
+        var request = Bodies.Read(JobScaleRequest.Form, $$"""{"Target": {"Group": "g"}, "Count": {{count}} }""");
+        Assert.Null((await _bench.Get<JobScaling>().ScaleAsync("default", "web", request, isOfManagement: true)).Error);
         await _bench.SettleAsync();
     }
 

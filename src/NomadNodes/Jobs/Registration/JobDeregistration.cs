@@ -41,13 +41,12 @@ internal static class JobDeregistration
         }
     }
 
-    /// <summary>Nomad: stopping creates a new version, even if the job is already stopped.</summary>
+    /// <summary>Nomad: stopping creates a new version, even if the job is already stopped. A stable job stays stable.</summary>
     private static Job Stop(WriteTransaction write, Job job, ulong index)
     {
         var stopped = job with
         {
             Stop = true,
-            Stable = false,
             Version = job.Version + 1,
             SubmitTime = write.Now.ToUnixNanoseconds(),
             ModifyIndex = index,
@@ -71,7 +70,7 @@ internal static class JobDeregistration
     {
         var key = new JobKey(job.Namespace, job.ID);
         write.Jobs.Remove(key, index);
-        ChildSummaries.Count(write, job, job.Status, after: "");
+        ChildSummaries.Count(write, job, job.Status, after: JobStatus.Dead);
         JobRemoval.RemoveRecords(write, key);
         write.Allocs.MoveIndex(index);
         foreach (var alloc in write.AllocsOfJob(key))

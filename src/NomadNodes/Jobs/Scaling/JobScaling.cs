@@ -82,12 +82,12 @@ internal sealed class JobScaling(StateStore store, Func<Guid> newId, JobLimits l
             : JobRegistrationRules.CheckPool(write, job);
     }
 
+    /// <summary>Nomad: the new version of a stable job is stable at once, so auto_revert does not undo the count.</summary>
     private JobScaleResponse Scale(WriteTransaction write, Job job, TaskGroup group, long count, JobScaleRequest request)
     {
         var scaled = job with
         {
             TaskGroups = [.. job.TaskGroups!.Select(one => one.Name == group.Name ? one with { Count = count } : one)],
-            Stable = false,
             VersionTag = null,
         };
         var jobIndex = write.NextIndex();

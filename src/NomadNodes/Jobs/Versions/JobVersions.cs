@@ -19,7 +19,7 @@ internal static class JobVersions
             var key = new JobKey(job.Namespace, job.ID);
             var history = write.JobHistories.Find(key)
                 ?? new JobHistory { Namespace = job.Namespace, JobID = job.ID, CreateIndex = write.Index };
-            write.JobHistories.Put(history.With(replaced, write.Index), write.Index);
+            write.JobHistories.Put(history.With(replaced, job, write.Index), write.Index);
         }
 
         write.Jobs.Put(job, write.Index);
@@ -54,7 +54,6 @@ internal static class JobVersions
             return;
         }
 
-        var stored = Of(write, job).Select(version => version.Version).ToHashSet();
         var added = submission with
         {
             Namespace = job.Namespace,
@@ -67,7 +66,7 @@ internal static class JobVersions
             {
                 Namespace = job.Namespace,
                 JobID = job.ID,
-                Versions = [added, .. (known?.Versions ?? []).Where(one => one.Version != job.Version && stored.Contains(one.Version))],
+                Versions = [added, .. (known?.Versions ?? []).Where(one => one.Version != job.Version).Take(JobSubmissions.MaxCount - 1)],
                 CreateIndex = known?.CreateIndex ?? write.Index,
                 ModifyIndex = write.Index,
             },

@@ -2,7 +2,7 @@ namespace NomadNodes.Model;
 
 /// <summary>
 /// The previous versions of a job, the latest one first. Nomad: six versions are kept, including the current one, and all versions with
-/// a tag.
+/// a tag. The latest stable version without a tag is always one of the six.
 /// </summary>
 [StoredRecord]
 internal sealed partial record JobHistory
@@ -19,15 +19,17 @@ internal sealed partial record JobHistory
 
     public ulong ModifyIndex { get; init; }
 
-    public JobHistory With(Job replaced, ulong index) => this with
+    public JobHistory With(Job replaced, Job current, ulong index) => this with
     {
-        Versions = Keep([replaced, .. Versions ?? []]),
+        Versions = Keep([replaced, .. Versions ?? []], current),
         ModifyIndex = index,
     };
 
-    private static List<Job> Keep(List<Job> versions)
+    private static List<Job> Keep(List<Job> versions, Job current)
     {
-        var untagged = 0;
-        return versions.FindAll(version => version.VersionTag is not null || ++untagged <= MaxPast);
+        var stable = current.Stable ? null : versions.Find(version => version is { Stable: true, VersionTag: null });
+        var untagged = versions.Where(version => version.VersionTag is null).Select(version => version.Version);
+        var kept = untagged.OrderByDescending(version => version == stable?.Version).Take(MaxPast).ToList();
+        return versions.FindAll(version => version.VersionTag is not null || kept.Contains(version.Version));
     }
 }

@@ -26,6 +26,9 @@ internal sealed partial record JobSubmission
 [StoredRecord]
 internal sealed partial record JobSubmissions
 {
+    /// <summary>Nomad: the source of an older version is removed, even if that version is kept because it is stable or has a tag.</summary>
+    internal const int MaxCount = 6;
+
     public string Namespace { get; init => field = value ?? ""; } = "";
 
     public string JobID { get; init => field = value ?? ""; } = "";
