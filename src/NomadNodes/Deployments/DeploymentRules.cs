@@ -50,10 +50,13 @@ internal static class DeploymentRules
     /// </summary>
     public static Timestamp? Deadline(Deployment deployment)
     {
+        // Nomad: canaries that wait for their promotion keep their deadline while another group has found no room at all.
+        var isStuck = (deployment.TaskGroups?.Values ?? []).Any(HasNotBegun);
         Timestamp? first = null;
         foreach (var state in deployment.TaskGroups?.Values ?? [])
         {
-            if (HasDeadline(state) && (first is null || state.RequireProgressBy < first))
+            var mustProgress = IsShort(state) || (isStuck && state.AwaitsPromotion);
+            if (mustProgress && HasDeadline(state) && (first is null || state.RequireProgressBy < first))
             {
                 first = state.RequireProgressBy;
             }
@@ -73,7 +76,8 @@ internal static class DeploymentRules
             return (DeploymentStatus.UnhealthyDescription, unhealthy.Exists(state => state.AutoRevert));
         }
 
-        var late = (deployment.TaskGroups?.Values ?? []).Where(state => HasDeadline(state) && state.RequireProgressBy <= now);
+        var late = (deployment.TaskGroups?.Values ?? [])
+            .Where(state => HasNotBegun(state) || (IsShort(state) && HasDeadline(state) && state.RequireProgressBy <= now));
         return (DeploymentStatus.ProgressDeadlineDescription, late.Any(state => state.AutoRevert));
     }
 
@@ -121,7 +125,9 @@ internal static class DeploymentRules
 
     // Nomad: a deadline of 0 never passes. Stored data can have a RequireProgressBy all the same.
     private static bool HasDeadline(DeploymentState state) =>
-        state.ProgressDeadline > 0 && state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero && IsShort(state);
+        state.ProgressDeadline > 0 && state.PlacedAllocs > 0 && !state.RequireProgressBy.IsZero;
+
+    private static bool HasNotBegun(DeploymentState state) => state.PlacedAllocs == 0 && IsShort(state);
 
     private static bool IsShort(DeploymentState state) =>
         state.HealthyAllocs < (state.AwaitsPromotion ? state.DesiredCanaries : state.DesiredTotal);

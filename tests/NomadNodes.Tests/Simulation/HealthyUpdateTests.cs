@@ -56,7 +56,7 @@ public sealed class HealthyUpdateTests
             var promotesItself = canary > 0 && OneOf(true, false, false);
             _block = $$"""
                 {"MaxParallel": {{_random.Next(1, 4)}}, "Canary": {{canary}}, "AutoPromote": {{Json(promotesItself)}},
-                 "AutoRevert": {{Json(OneOf(true, false))}}, "MinHealthyTime": {{OneOf(1, 10, 30) * Second}},
+                 "AutoRevert": {{Json(OneOf(true, false))}}, "MinHealthyTime": {{OneOf(1, 10, 30, 90) * Second}},
                  "HealthyDeadline": {{120 * Second}}, "ProgressDeadline": {{OneOf(0, 180, 600) * Second}} }
                 """;
         }
@@ -68,7 +68,7 @@ public sealed class HealthyUpdateTests
         {
             await using var cluster = await LiveCluster.StartAsync(FirstNodes, new() { UseJobTimes = true }, _version);
             await RegisterAsync(cluster, revision: 0);
-            await cluster.AdvanceAsync(60);
+            await cluster.AdvanceAsync(120);
             await RegisterAsync(cluster, revision: 1);
             for (var left = _random.Next(1, 8); left > 0; left--)
             {
