@@ -76,10 +76,10 @@ internal static class NodeStatusRules
 
     /// <summary>
     /// Gets whether a status change requires evaluations of jobs. Nomad: it does not if a node begins to initialize, unless the node was
-    /// disconnected.
+    /// disconnected. It does not for the further missed heartbeats of a disconnected node either.
     /// </summary>
     public static bool RequiresEvaluations(Node before, Node after) =>
-        after.Status != NodeStatus.Initializing || before.Status == NodeStatus.Disconnected;
+        before.Status == NodeStatus.Disconnected ? after.Status != NodeStatus.Disconnected : after.Status != NodeStatus.Initializing;
 
     private static bool CanSurviveDisconnection(Allocation alloc, Timestamp now)
     {

@@ -66,13 +66,23 @@ internal sealed class GroupStops(EvaluationRun run, TaskGroup group, GroupAllocs
         }
     }
 
+    /// <summary>Nomad: unknown allocations are no surplus, unless the count is 0. They are replaced only up to the count.</summary>
     private void StopSurplus()
     {
         var canaries = CanaryRules.Of(allocs.Stoppable, deployments, group);
-        var surplus = allocs.Counted.Count() - canaries.Count - GroupReconciler.Bounded(group.Count);
-        foreach (var alloc in Surplus.Choose(_job, allocs.Migrating, allocs.Stoppable.Except(canaries), surplus))
+        var unknown = allocs.Stoppable.Where(alloc => alloc.ClientStatus == AllocClientStatus.Unknown && group.Count > 0);
+        var exempt = canaries.Union(unknown).ToList();
+        var freePlaces = GroupReconciler.Bounded(group.Count) - (allocs.Counted.Count() - exempt.Count);
+        foreach (var alloc in Surplus.Choose(_job, allocs.Migrating, allocs.Stoppable.Except(exempt), count: -freePlaces))
         {
             Stop(alloc);
+        }
+
+        var due = exempt.Except(canaries).Intersect(allocs.RescheduleNow).ToList();
+        foreach (var alloc in due.Skip(Math.Max(0, freePlaces)))
+        {
+            allocs.Remove(alloc);
+            allocs.Kept.Add(alloc);
         }
     }
 

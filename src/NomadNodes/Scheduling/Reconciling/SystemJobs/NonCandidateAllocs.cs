@@ -81,7 +81,7 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
 
     private void Disconnect(Allocation alloc)
     {
-        if (alloc.ClientStatus == AllocClientStatus.Unknown && (group.LostAfter == 0 || !alloc.IsUnknownForTooLong(group, run.Now)))
+        if (alloc.ClientStatus == AllocClientStatus.Unknown && !alloc.IsUnknownForTooLong(group, run.Now))
         {
             changes.Counts.Ignore++;
             return;
@@ -100,7 +100,7 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
             return;
         }
 
-        // Nomad: the allocation becomes unknown even without a disconnect block. There is then no follow-up evaluation.
+        // Nomad: the allocation becomes unknown even without a disconnect block. It is then lost at the job's next evaluation.
         var followUp = "";
         if (group.LostAfter > 0)
         {
