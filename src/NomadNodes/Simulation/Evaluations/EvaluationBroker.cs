@@ -122,11 +122,17 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
     {
         foreach (var id in changes.IdsIn(StateTable.Allocs))
         {
-            if (snapshot.Allocs.Find(id)?.Record is { IsClientTerminal: true } alloc
+            var alloc = snapshot.Allocs.Find(id)?.Record;
+            if (alloc is { IsClientTerminal: true }
                 && _latest?.Allocs.Find(id)?.Record.ClientStatus != alloc.ClientStatus
                 && !IsLostWithItsNode(snapshot, alloc))
             {
                 _freedNodes.Add(UuidKey.Of(alloc.NodeID));
+            }
+            else if (alloc is null && _latest?.Allocs.Find(id)?.Record is { IsClientTerminal: false } purged)
+            {
+                // Nomad: the client stops the work of a purged job, and its report wakes the evaluations.
+                _freedNodes.Add(UuidKey.Of(purged.NodeID));
             }
         }
     }
