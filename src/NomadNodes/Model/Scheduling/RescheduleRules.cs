@@ -25,10 +25,25 @@ internal static class RescheduleRules
 
     /// <summary>Gets whether an allocation has failed, and its job can still get a replacement for it.</summary>
     internal static bool AwaitsReplacement(Allocation alloc, Job? job, Timestamp now) =>
+        IsUnreplaced(alloc, job) && IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, now);
+
+    /// <summary>
+    /// Gets whether the garbage collection keeps a failed allocation. Nomad: with limited attempts, it does so until the Interval has
+    /// passed since the last one, even if none is left.
+    /// </summary>
+    internal static bool OutlastsCollection(Allocation alloc, Job? job, Timestamp now) =>
+        IsUnreplaced(alloc, job) && alloc.Group?.ReschedulePolicy switch
+        {
+            { Unlimited: true } => true,
+            { Attempts: > 0, Interval: var interval } =>
+                alloc.RescheduleTracker?.Events is not [.., var last] || last.RescheduleTime > now.ToUnixNanoseconds() - interval,
+            _ => false,
+        };
+
+    private static bool IsUnreplaced(Allocation alloc, Job? job) =>
         job is { Stop: false }
         && job.Status != JobStatus.Dead
-        && alloc is { ClientStatus: AllocClientStatus.Failed, IsServerTerminal: false, NextAllocation: "" }
-        && IsAllowed(alloc.Group?.ReschedulePolicy, alloc.RescheduleTracker, now);
+        && alloc is { ClientStatus: AllocClientStatus.Failed, IsServerTerminal: false, NextAllocation: "" };
 
     private static int AttemptsSince(RescheduleTracker? tracker, long since)
     {

@@ -139,8 +139,7 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
         var job = write.Jobs.Find(new JobKey(alloc.Namespace, alloc.JobID));
         return IsOlder(alloc.ModifyTime, threshold)
             && IsOver(alloc)
-            // Nomad: a failed allocation is kept until its replacement is placed or is no longer possible.
-            && !RescheduleRules.AwaitsReplacement(alloc, job, write.Now)
+            && !RescheduleRules.OutlastsCollection(alloc, job, write.Now)
             && !(job is not null && IsWorkOf(job, alloc));
     }
 
@@ -176,7 +175,9 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
             last = Math.Max(last, eval.ModifyTime);
         }
 
-        return IsOlder(last, thresholds.Jobs) && write.AllocsOfJob(key).All(IsOver);
+        // Batch work can end long after the job's last evaluation.
+        return IsOlder(last, thresholds.Jobs)
+            && write.AllocsOfJob(key).All(alloc => IsOver(alloc) && IsOlder(alloc.ModifyTime, thresholds.Jobs));
     }
 
     // Nomad: a tagged version keeps its job.
@@ -226,9 +227,9 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
             write.Deployments.Remove(UuidKey.Of(deployment.ID), write.Index);
         }
 
-        ChildSummaries.Count(write, job, job.Status, after: "");
         JobRemoval.RemoveRecords(write, key);
         write.Jobs.Remove(key, write.Index);
+        write.Events.Job(EventType.JobBatchDeregistered, job, deleted: true);
     }
 
     private static List<T> Where<TKey, T>(SortedTree<TKey, Row<T>> rows, Func<T, bool> isWanted)

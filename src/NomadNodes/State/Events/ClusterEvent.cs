@@ -87,6 +87,9 @@ internal static class EventType
 
     public const string JobDeregistered = "JobDeregistered";
 
+    /// <summary>The garbage collection has removed a job.</summary>
+    public const string JobBatchDeregistered = "JobBatchDeregistered";
+
     /// <summary>The plan of the scheduler was applied.</summary>
     public const string PlanResult = "PlanResult";
 

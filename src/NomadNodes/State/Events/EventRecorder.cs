@@ -40,7 +40,7 @@ internal sealed class EventRecorder(WriteTransaction write)
 
     /// <param name="type">A value of <see cref="EventType"/>.</param>
     /// <param name="job">The job after the change, or before its removal.</param>
-    /// <param name="deleted">Whether the job was purged.</param>
+    /// <param name="deleted">Whether the job was purged or collected.</param>
     public void Job(string type, Job job, bool deleted = false) =>
         Tell(EventTopic.Job, type, job.ID, new JobPayload(job, deleted), job.Namespace);
 
