@@ -16,7 +16,7 @@ import uuid
 from collections.abc import Callable, Iterator
 from typing import Any
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools" / "recorder"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools" / "common"))
 from node_agents import NodeAgents
 from raw_http import Request, send
 from real_server import RealServer, free_ports, read_version

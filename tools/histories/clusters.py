@@ -3,7 +3,6 @@
 import abc
 import contextlib
 import sys
-import threading
 import time
 import uuid
 
@@ -12,9 +11,8 @@ from chance import Json
 from client_reports import Report
 from emulator import EmulatorAgents
 from http_api import Api
-from node_agents import secret_of
+from node_agents import NodeAgents
 from node_traits import node_of
-from rpc import RpcConnection
 
 # A node of no history, with work that never ends.
 BYSTANDER = str(uuid.UUID(int=9))
@@ -28,17 +26,8 @@ class Cluster(abc.ABC):
         # The nodes whose deadline has passed, and the reports that can complete a drain.
         self.forced_nodes: list[str] = []
         self.ends_in_drains: list[Report] = []
-        self._port = port
-        self._apis: dict[int, Api] = {}
         self._connections = contextlib.ExitStack()
-
-    @property
-    def api(self) -> Api:
-        """The connection of this thread."""
-        thread = threading.get_ident()
-        if thread not in self._apis:
-            self._apis[thread] = self._connections.enter_context(contextlib.closing(Api(self._port)))
-        return self._apis[thread]
+        self.api = self._connections.enter_context(contextlib.closing(Api(port)))
 
     def close(self) -> None:
         self._connections.close()
@@ -86,18 +75,15 @@ class EmulatedCluster(Cluster):
 
 
 class RealCluster(Cluster):
-    """Unlike the recorder's agents, it reports from several threads, because the server holds each report for 50 ms."""
-
     def __init__(self, port: int, rpc_port: int, version: str) -> None:
         super().__init__(port, version)
-        self._rpc_port = rpc_port
-        self._rpcs: dict[int, RpcConnection] = {}
+        self._agents = self._connections.enter_context(contextlib.closing(NodeAgents(rpc_port)))
 
     def register(self, node: Json) -> None:
-        self._rpc().call("Node.Register", Node=node | {"SecretID": secret_of(node["ID"])}, CreateNodePool=True)
+        self._agents.register(node)
 
     def report_status(self, node_id: str, status: str) -> None:
-        self._rpc().call("Node.UpdateStatus", NodeID=node_id, Status=status, AuthToken=secret_of(node_id))
+        self._agents.report_status(node_id, status)
 
     def report(self, report: Report) -> None:
         is_running = report.status == "running"
@@ -111,7 +97,7 @@ class RealCluster(Cluster):
             }
             for alloc in report.allocs
         ]
-        self._rpc().call("Node.UpdateAlloc", Alloc=updates, AuthToken=secret_of(report.node_id))
+        self._agents.report_allocations(report.node_id, updates)
 
     def take_missed_reports(self) -> list[Report]:
         reports, self.ends_in_drains = self.ends_in_drains, []
@@ -143,9 +129,3 @@ class RealCluster(Cluster):
             return True
         soon = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(time.time() + 60))
         return any((pending.get("WaitUntil") or "") < soon for pending in self.api.call("GET", "/v1/evaluations?status=pending"))
-
-    def _rpc(self) -> RpcConnection:
-        thread = threading.get_ident()
-        if thread not in self._rpcs:
-            self._rpcs[thread] = self._connections.enter_context(contextlib.closing(RpcConnection(self._rpc_port)))
-        return self._rpcs[thread]

@@ -2,14 +2,13 @@
 
 import contextlib
 import itertools
-import threading
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from clusters import Cluster, EmulatedCluster, RealCluster
 from player import Player, Trial
-from real_server import RealServer, new_server
+from real_server import new_server
 from states import State, read_rows
 
 # After this time without a write, a step has had its effect. Drains and deployments batch changes for a second.
@@ -18,8 +17,7 @@ QUIET_SECONDS_AFTER_WAKING = 0.3
 THREADS = 25
 # A real drainer misses the end of an allocation while it batches the moves of any job. So these actions get separate turns.
 ENDING = {"finish", "fail", "complete", "down", "purge"}
-# Two servers that start together could choose the same free port.
-START_LOCK = threading.Lock()
+REAL_CONFIGURATION = {"server": {"num_schedulers": 1, "enable_event_broker": False}}
 
 
 @dataclass
@@ -75,22 +73,11 @@ def turns(players: list[Player]) -> Iterator[list[Player]]:
         is_turn_of_ends = not is_turn_of_ends
 
 
-def start_server(stack: contextlib.ExitStack) -> RealServer:
-    configuration = {"server": {"num_schedulers": 1, "enable_event_broker": False}}
-    with START_LOCK:
-        try:
-            return stack.enter_context(new_server(configuration))
-        except RuntimeError:
-            # Nomad: on a busy machine, a new server sometimes never creates its signing key.
-            return stack.enter_context(new_server(configuration))
-
-
 def real_stage(version: str, is_shared: bool) -> Stage:
     @contextlib.contextmanager
     def new_cluster() -> Iterator[Cluster]:
-        with contextlib.ExitStack() as stack:
-            server = start_server(stack)
-            yield stack.enter_context(contextlib.closing(RealCluster(server.port, server.rpc_port, version)))
+        with new_server(REAL_CONFIGURATION) as server, contextlib.closing(RealCluster(server.port, server.rpc_port, version)) as cluster:
+            yield cluster
 
     # The servers mostly wait.
     return Stage(new_cluster, servers=6, crowd_size=50 if is_shared else 1)

@@ -18,19 +18,18 @@ import pathlib
 import sys
 from collections import Counter
 
-sys.path.extend(str(pathlib.Path(__file__).resolve().parents[1] / folder) for folder in ("placement", "recorder"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
-from command_line import checked_options, new_parser
+from command_line import add_seeds, add_shrinking, checked_options, checked_version, new_parser
 from comparison import Comparison, Result
 from crowds import emulated_stage, real_stage
-from emulator import new_emulator
+from emulator import MANUAL_CLIENTS, MANUAL_CLOCK, new_emulator
 from known_differences import (
     DOCUMENTED,
     reschedule_without_room,
     scaling_in_a_crowd,
 )
 from random_histories import Grammar, History
-from real_server import free_ports, read_version
 
 
 def history(text: str) -> History:
@@ -39,6 +38,8 @@ def history(text: str) -> History:
 
 def read_options() -> argparse.Namespace:
     parser = new_parser(__doc__)
+    add_seeds(parser, count=300)
+    add_shrinking(parser)
     parser.add_argument("--trial", type=history, metavar="JSON", help="play this history, in the form that a difference is printed in")
     parser.add_argument("--documented", action="store_true", help="also show the differences that the manual names")
     return checked_options(parser)
@@ -69,8 +70,7 @@ def count_differences(comparison: Comparison, histories: list[History], options:
 
 def main() -> int:
     options = read_options()
-    version = read_version()
-    print(f"Comparing with Nomad {version}", flush=True)
+    version = checked_version(oldest="1.9")
     seeds = range(options.seed, options.seed + options.count)
     histories = [options.trial] if options.trial else [Grammar(seed).history() for seed in seeds]
     is_shared = len(histories) > 1
@@ -79,9 +79,8 @@ def main() -> int:
     with contextlib.ExitStack() as stack:
         ours = real = real_stage(version, is_shared)
         if options.program != "real":
-            port = options.port or free_ports(1)[0]
-            stack.enter_context(new_emulator(options.program, port, version, "--Clock:Mode=manual"))
-            ours = emulated_stage(port, version, is_shared)
+            emulator = stack.enter_context(new_emulator(options.program, version, MANUAL_CLIENTS | MANUAL_CLOCK, options.port))
+            ours = emulated_stage(emulator.port, version, is_shared)
         count = count_differences(Comparison(real, ours, avoided), histories, options)
     print(f"{len(histories)} compared, {count} differ")
     return 1 if count else 0

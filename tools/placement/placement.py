@@ -11,12 +11,11 @@ import json
 import pathlib
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "recorder"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
 from chance import Json
-from command_line import checked_options, new_parser
+from command_line import add_seeds, add_shrinking, checked_options, checked_version, new_parser
 from differences import REPEATS, find_difference, shrink
-from real_server import free_ports, read_version
 from sequels import predictable, random_sequel
 from sides import Side, emulated_side, real_side
 from trials import job_of, random_trial
@@ -24,6 +23,8 @@ from trials import job_of, random_trial
 
 def read_options() -> argparse.Namespace:
     parser = new_parser(__doc__)
+    add_seeds(parser, count=300)
+    add_shrinking(parser)
     parser.add_argument("--sequels", action="store_true", help="instead of an event, add other jobs, with preemption, or a new version")
     return checked_options(parser)
 
@@ -52,12 +53,10 @@ def count_differences(real: Side, ours: Side, options: argparse.Namespace) -> in
 
 def main() -> int:
     options = read_options()
-    version = read_version()
-    print(f"Comparing with Nomad {version}", flush=True)
-    with real_side(version) as real:
-        port = options.port or free_ports(1)[0]
-        with real_side(version) if options.program == "real" else emulated_side(options.program, port, version) as ours:
-            count = count_differences(real, ours, options)
+    version = checked_version(oldest="1.9")
+    our_side = real_side(version) if options.program == "real" else emulated_side(options.program, options.port, version)
+    with real_side(version) as real, our_side as ours:
+        count = count_differences(real, ours, options)
     print(f"{options.count} compared, {count} differ")
     return 1 if count else 0
 

@@ -5,7 +5,7 @@ import uuid
 from collections.abc import Iterator
 
 from chance import Json
-from emulator import EmulatorAgents, new_emulator
+from emulator import MANUAL_CLIENTS, EmulatorAgents, new_emulator
 from http_api import Api, ApiError
 from node_agents import NodeAgents
 from node_traits import node_of
@@ -96,5 +96,5 @@ def real_side(version: str) -> Iterator[Side]:
 
 @contextlib.contextmanager
 def emulated_side(program: str, port: int, version: str) -> Iterator[Side]:
-    with new_emulator(program, port, version), contextlib.closing(Api(port)) as api:
+    with new_emulator(program, version, MANUAL_CLIENTS, port) as emulator, contextlib.closing(Api(emulator.port)) as api:
         yield Side(api, EmulatorAgents(api), version)

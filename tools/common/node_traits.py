@@ -3,6 +3,7 @@
 from random import Random
 
 from chance import Chances, Json, some
+from real_server import is_at_least
 
 CLASS_TRAITS: Chances = {
     "pool": (0.2, ["gpu"]),
@@ -82,7 +83,7 @@ def node_of(name: str, traits: Json, node_id: str, version: str) -> Json:
             "Networks": {"ReservedHostPorts": traits.get("reserved ports", "")},
         },
     }
-    if tuple(map(int, version.split("."))) >= (1, 11):
+    if is_at_least(version, "1.11"):
         node["NodeMaxAllocs"] = traits.get("max allocs", 0)
     return node
 

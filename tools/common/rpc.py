@@ -46,13 +46,19 @@ class RpcConnection:
 
 
 def with_binary_times(value: Any, name: str = "") -> Any:
-    """Returns a copy whose times have Go's binary form: version, seconds, nanoseconds, and -1 for UTC."""
+    """Returns a copy whose times have Go's binary form."""
     if isinstance(value, dict):
         return {key: with_binary_times(member, key) for key, member in value.items()}
     if isinstance(value, list):
         return [with_binary_times(item) for item in value]
     if name in TIME_MEMBERS and isinstance(value, str):
-        time = datetime.datetime.fromisoformat(value.replace("Z", "+00:00"))
-        seconds = int(time.replace(microsecond=0).timestamp()) + SECONDS_FROM_YEAR_1_TO_1970
-        return struct.pack(">Bqih", 1, seconds, time.microsecond * 1000, -1)
+        return binary_time(datetime.datetime.fromisoformat(value.replace("Z", "+00:00")))
     return value
+
+
+def binary_time(time: datetime.datetime | None) -> bytes:
+    """Go's binary form: version, seconds, nanoseconds, and -1 for UTC. None is Go's zero time."""
+    if time is None:
+        return struct.pack(">Bqih", 1, 0, 0, -1)
+    seconds = int(time.replace(microsecond=0).timestamp()) + SECONDS_FROM_YEAR_1_TO_1970
+    return struct.pack(">Bqih", 1, seconds, time.microsecond * 1000, -1)

@@ -1,6 +1,7 @@
 """Runs a real Nomad server that listens on loopback and contacts nothing else."""
 
 import contextlib
+import http.client
 import json
 import os
 import pathlib
@@ -17,6 +18,7 @@ from typing import Any
 from raw_http import Request, send
 
 START_SECONDS = 60
+START_ATTEMPTS = 3
 
 
 def find_program() -> str:
@@ -29,6 +31,10 @@ def read_version() -> str:
     if "NomadNodes" in output or not (match := re.match(r"Nomad v(\d+\.\d+\.\d+)", output)):
         sys.exit(f"{find_program()} is not a real Nomad:\n{output}")
     return match[1]
+
+
+def is_at_least(version: str, oldest: str) -> bool:
+    return [int(number) for number in version.split(".")] >= [int(number) for number in oldest.split(".")]
 
 
 def free_ports(count: int) -> list[int]:
@@ -46,10 +52,12 @@ def merge(base: dict[str, Any], changes: dict[str, Any]) -> dict[str, Any]:
 class RealServer:
     """The configuration and the data of a single server, in a folder."""
 
-    def __init__(self, folder: pathlib.Path, changes: dict[str, Any]) -> None:
+    def __init__(self, folder: pathlib.Path, changes: dict[str, Any], has_one_thread: bool = False) -> None:
         self.folder = folder
-        self.port, self.rpc_port, serf_port = free_ports(3)
-        ports = {"http": self.port, "rpc": self.rpc_port, "serf": serf_port}
+        self.process_id = 0
+        self.port, self.rpc_port, self.serf_port = free_ports(3)
+        self._variables = {"GOMAXPROCS": "1"} if has_one_thread else {}
+        ports = {"http": self.port, "rpc": self.rpc_port, "serf": self.serf_port}
         configuration = {
             "name": "server-1",
             "data_dir": str(folder / "data"),
@@ -74,23 +82,28 @@ class RealServer:
 
     def start(self) -> "subprocess.Popen[bytes]":
         # The user's variables, such as those of Consul or a cloud, must not change the responses.
-        environment = {"PATH": os.environ["PATH"], "HOME": str(self.folder)}
+        environment = {"PATH": os.environ["PATH"], "HOME": str(self.folder), **self._variables}
         with open(self.folder / "log", "wb") as log:
             command = [find_program(), "agent", "-config", str(self.folder / "config.json")]
-            return subprocess.Popen(command, stdout=log, stderr=log, env=environment)
+            process = subprocess.Popen(command, stdout=log, stderr=log, env=environment)
+        self.process_id = process.pid
+        return process
 
     def wait_until_ready(self, process: "subprocess.Popen[bytes]") -> None:
         """A server rejects nodes until it is the leader and has a signing key."""
         end = time.monotonic() + START_SECONDS
-        while not self._has_signing_key():
+        while not self._is_ready():
             if process.poll() is not None or time.monotonic() > end:
                 raise RuntimeError(f"Nomad did not start:\n{self._log()[-2000:]}")
             time.sleep(0.1)
 
-    def _has_signing_key(self) -> bool:
+    def _is_ready(self) -> bool:
         try:
+            # Another new server can have taken the port.
+            if f':{self.rpc_port}"' not in send(self.port, Request("GET", "/v1/status/leader")).body:
+                return False
             keys = send(self.port, Request("GET", "/.well-known/jwks.json"))
-        except OSError:
+        except (OSError, http.client.HTTPException):
             return False
         # Nomad 1.6 lacks this path.
         return "initialized keyring" in self._log() if keys.status == 404 else '"kid"' in keys.body
@@ -100,13 +113,19 @@ class RealServer:
 
 
 @contextlib.contextmanager
-def new_server(changes: dict[str, Any]) -> Iterator[RealServer]:
-    """Runs an empty server with these changes of the configuration, and removes it afterwards."""
-    with tempfile.TemporaryDirectory(prefix="nomad-recorder-") as folder:
-        server = RealServer(pathlib.Path(folder), changes)
-        with server.start() as process:
-            try:
-                server.wait_until_ready(process)
-                yield server
-            finally:
-                process.kill()
+def new_server(changes: dict[str, Any], has_one_thread: bool = False) -> Iterator[RealServer]:
+    """Runs an empty server with these changes of the configuration, and removes it afterwards. One thread suits a busy machine."""
+    for attempt in range(1, START_ATTEMPTS + 1):
+        with tempfile.TemporaryDirectory(prefix="nomad-real-") as folder:
+            server = RealServer(pathlib.Path(folder), changes, has_one_thread)
+            with server.start() as process, contextlib.ExitStack() as stack:
+                stack.callback(process.kill)
+                try:
+                    server.wait_until_ready(process)
+                except RuntimeError:
+                    # A free port can be taken before the server has it. On a busy machine, Nomad sometimes creates no signing key.
+                    if attempt == START_ATTEMPTS:
+                        raise
+                else:
+                    yield server
+                    return

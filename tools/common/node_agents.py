@@ -1,5 +1,6 @@
 """Plays the agents of client nodes against a real server."""
 
+import contextlib
 import datetime
 import threading
 import time
@@ -67,10 +68,13 @@ def services_of(allocation: dict[str, Any], datacenter: str) -> list[dict[str, A
 
 
 class NodeAgents:
+    """Each thread has its own connection, because the server holds each report on allocations for 50 ms."""
+
     def __init__(self, rpc_port: int, sends_heartbeats: bool = False) -> None:
-        self._connection = RpcConnection(rpc_port)
+        self._rpc_port = rpc_port
+        self._connections: dict[int, RpcConnection] = {}
         # A heartbeat must not overtake a step, or it would make a node ready again.
-        self._lock = threading.RLock()
+        self._lock: contextlib.AbstractContextManager[Any] = threading.RLock() if sends_heartbeats else contextlib.nullcontext()
         self._nodes: dict[str, dict[str, Any]] = {}
         self._ready_nodes: set[str] = set()
         self._started_allocations: set[str] = set()
@@ -82,13 +86,14 @@ class NodeAgents:
         with self._lock:
             self._closed.set()
             self._ready_nodes.clear()
-            self._connection.close()
+            for connection in self._connections.values():
+                connection.close()
 
     def register(self, node: dict[str, Any]) -> None:
         node = {"SecretID": secret_of(node["ID"]), **node}
         with self._lock:
             self._nodes[node["ID"]] = node
-            self._connection.call("Node.Register", Node=node, CreateNodePool=True)
+            self._connection().call("Node.Register", Node=node, CreateNodePool=True)
 
     def report_status(self, node_id: str, status: str) -> None:
         with self._lock:
@@ -123,7 +128,10 @@ class NodeAgents:
             if status:
                 updates.append(update_of(allocation, status, reports_health=action["Step"] == "run"))
         if updates:
-            self._call_as(node_id, "Node.UpdateAlloc", Alloc=updates)
+            self.report_allocations(node_id, updates)
+
+    def report_allocations(self, node_id: str, updates: list[dict[str, Any]]) -> None:
+        self._call_as(node_id, "Node.UpdateAlloc", Alloc=updates)
 
     def _register_services(self, allocation: dict[str, Any]) -> None:
         """An agent registers the services of an allocation once, before it reports the allocation as running."""
@@ -144,5 +152,10 @@ class NodeAgents:
         return self._nodes[node_id]
 
     def _call_as(self, node_id: str, method: str, **body: Any) -> Any:
-        with self._lock:
-            return self._connection.call(method, AuthToken=self._node(node_id)["SecretID"], **body)
+        return self._connection().call(method, AuthToken=self._node(node_id)["SecretID"], **body)
+
+    def _connection(self) -> RpcConnection:
+        thread = threading.get_ident()
+        if thread not in self._connections:
+            self._connections[thread] = RpcConnection(self._rpc_port)
+        return self._connections[thread]

@@ -1,0 +1,58 @@
+"""The options and the checks that the comparisons with a real Nomad share."""
+
+import argparse
+import re
+import shutil
+import sys
+
+from real_server import find_program, is_at_least, read_version
+
+PROGRAM_HELP = "the program nomadnodes, or 'real' for a second real server, which must give no difference"
+# The exit code of a wrong option. 1 means that there is a difference.
+CANNOT_COMPARE = 2
+
+
+def new_parser(description: str | None, program_help: str = PROGRAM_HELP) -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program", help=program_help)
+    return parser
+
+
+def add_seeds(parser: argparse.ArgumentParser, count: int) -> None:
+    parser.add_argument("--seed", type=int, default=1, help="the first seed (default: %(default)s)")
+    parser.add_argument("--count", type=int, default=count, help="the number of trials (default: %(default)s)")
+
+
+def add_shrinking(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--shrink", type=int, default=5, help="how many differences to shrink and print in full (default: %(default)s)")
+    parser.add_argument("--port", type=int, default=0, help="the port of NomadNodes (default: a free one)")
+
+
+def add_selection(parser: argparse.ArgumentParser, of: str) -> None:
+    parser.add_argument("--only", type=regular_expression, default="", metavar="REGEX", help=f"compare only the {of} whose names match")
+
+
+def regular_expression(text: str) -> re.Pattern[str]:
+    try:
+        return re.compile(text)
+    except re.error as error:
+        raise argparse.ArgumentTypeError(f"'{text}' is not a regular expression: {error}") from error
+
+
+def checked_options(parser: argparse.ArgumentParser) -> argparse.Namespace:
+    options = parser.parse_args()
+    if options.program != "real" and not shutil.which(options.program):
+        parser.error(f"there is no program '{options.program}'")
+    if "count" in options and options.count < 1:
+        parser.error("--count must be at least 1")
+    return options
+
+
+def checked_version(oldest: str) -> str:
+    """Returns the version of the real Nomad, and ends the tool if that is too old for it."""
+    version = read_version()
+    if not is_at_least(version, oldest):
+        print(f"This tool needs Nomad {oldest} or later, but {find_program()} is {version}. Set NOMAD_BIN to another one.", file=sys.stderr)
+        sys.exit(CANNOT_COMPARE)
+    print(f"Comparing with Nomad {version}", flush=True)
+    return version
