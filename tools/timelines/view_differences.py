@@ -1,0 +1,82 @@
+"""The first difference of a timeline, in the forms that the rules for known differences read."""
+
+from collections import Counter
+from dataclasses import dataclass
+from typing import NamedTuple, TypeVar
+
+from timeline_parts import Step, Timeline
+from views import Alloc, Deployment, StoredJob, View
+
+Item = TypeVar("Item")
+
+
+@dataclass
+class Difference:
+    """The last step of the timeline is the first that differs. past has the views after the earlier ones."""
+
+    timeline: Timeline
+    past: list[View]
+    real: View
+    ours: View
+
+    @property
+    def keys(self) -> list[str]:
+        return sorted(key for key in self.real.keys() | self.ours.keys() if self.real.get(key) != self.ours.get(key))
+
+    @property
+    def step(self) -> Step:
+        return self.timeline.steps[-1]
+
+    @property
+    def before(self) -> View:
+        return self.past[-1] if self.past else {}
+
+
+class JobView(NamedTuple):
+    """One job in one view."""
+
+    stored: StoredJob | None
+    allocs: list[Alloc]
+    deployments: list[Deployment]
+    queued: int
+    is_blocked: bool
+
+    @classmethod
+    def of(cls, view: View, job: str) -> "JobView":
+        return cls(
+            stored=view.get(job + " job"),
+            allocs=view.get(job + " allocs", []),
+            deployments=view.get(job + " deployments", []),
+            queued=view.get(job + " summary", {}).get("Queued", 0),
+            is_blocked=view.get(job + " blocked", False),
+        )
+
+    def number(self, desired: str, *client: str) -> int:
+        return sum(alloc.desired == desired and alloc.client in client for alloc in self.allocs)
+
+    @property
+    def live(self) -> int:
+        return self.number("run", "pending", "running")
+
+
+class JobDifference:
+    """A difference that concerns only one job."""
+
+    def __init__(self, whole: Difference, name: str) -> None:
+        self.whole = whole
+        self.job = whole.timeline.jobs[name]
+        self.step = whole.step
+        # Empty if the step concerns another job.
+        self.action = self.step.action if self.step.job in ("", name) else ""
+        # What differs, such as "allocs" and "summary".
+        self.parts = {key.removeprefix(name + " ") for key in whole.keys}
+        self.before = JobView.of(whole.before, name)
+        self.real = JobView.of(whole.real, name)
+        self.ours = JobView.of(whole.ours, name)
+        self.only_real = beyond(self.real.allocs, self.ours.allocs)
+        self.only_ours = beyond(self.ours.allocs, self.real.allocs)
+
+
+def beyond(items: list[Item], others: list[Item]) -> list[Item]:
+    """Leaves out the items that both lists have."""
+    return list((Counter(items) - Counter(others)).elements())
