@@ -59,7 +59,7 @@ internal sealed class DeploymentActions(StateStore store, Func<Guid> newId)
                 Status = isPaused ? DeploymentStatus.Paused : DeploymentStatus.Running,
                 StatusDescription = isPaused ? DeploymentStatus.PausedDescription : DeploymentStatus.RunningDescription,
                 TaskGroups = new SortedDictionary<string, DeploymentState>(
-                    deployment.TaskGroups!.ToDictionary(static group => group.Key, group => group.Value.WithNewDeadline(write.Now)),
+                    deployment.TaskGroups!.ToDictionary(static group => group.Key, group => group.Value.WithDeadlineRenewed(write.Now)),
                     StringComparer.Ordinal),
                 ModifyIndex = write.Index,
                 ModifyTime = write.Now.ToUnixNanoseconds(),

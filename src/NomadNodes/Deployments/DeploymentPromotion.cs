@@ -17,7 +17,7 @@ internal static class DeploymentPromotion
         foreach (var (name, state) in deployment.TaskGroups!)
         {
             // Nomad: a group without canaries is promoted, too, and each promotion gives the group new time for its progress.
-            groups[name] = isPromoted(name) ? state.WithNewDeadline(write.Now) with { Promoted = true } : state;
+            groups[name] = isPromoted(name) ? state.WithDeadlineRenewed(write.Now) with { Promoted = true } : state;
         }
 
         var keepsDescription = deployment.Status == DeploymentStatus.Paused || groups.Values.Any(static state => state.AwaitsPromotion);

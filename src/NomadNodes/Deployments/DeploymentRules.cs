@@ -14,7 +14,7 @@ internal static class DeploymentRules
     /// <param name="now">The current time.</param>
     public static DeploymentStep Next(Deployment deployment, Job? job, IEnumerable<Allocation> allocs, bool hasProgressed, Timestamp now)
     {
-        if (!deployment.IsActive || job is null || !IsOf(deployment, job))
+        if (!deployment.IsActive || job is null || !deployment.IsOf(job))
         {
             return DeploymentStep.None;
         }
@@ -131,9 +131,6 @@ internal static class DeploymentRules
 
     private static bool IsShort(DeploymentState state) =>
         state.HealthyAllocs < (state.AwaitsPromotion ? state.DesiredCanaries : state.DesiredTotal);
-
-    private static bool IsOf(Deployment deployment, Job job) =>
-        !job.Stop && job.Version == deployment.JobVersion && job.CreateIndex == deployment.JobCreateIndex;
 }
 
 /// <summary>The next step of an active deployment.</summary>

@@ -1,6 +1,6 @@
 namespace NomadNodes.Model;
 
-/// <summary>Derives the states of allocations, deployments and evaluations from their fields.</summary>
+/// <summary>Derives the state of an allocation from its fields.</summary>
 internal static class AllocationStates
 {
     // The members are public because SDK 10.0.100 cannot read an internal extension property from another assembly (CS0570).
@@ -57,49 +57,5 @@ internal static class AllocationStates
 
         /// <summary>Gets the task group, or null if the allocation was stored without its job.</summary>
         public TaskGroup? Group => alloc.Job?.FindGroup(alloc.TaskGroup);
-    }
-
-    extension(Job job)
-    {
-        public TaskGroup? FindGroup(string name)
-        {
-            foreach (var group in job.TaskGroups ?? [])
-            {
-                if (group.Name == name)
-                {
-                    return group;
-                }
-            }
-
-            return null;
-        }
-    }
-
-    extension(Deployment deployment)
-    {
-        public bool IsActive => deployment.Status is DeploymentStatus.Running or DeploymentStatus.Paused;
-    }
-
-    extension(DeploymentState state)
-    {
-        public bool AwaitsPromotion => state is { DesiredCanaries: > 0, Promoted: false };
-
-        /// <summary>Starts the group's progress deadline. Nomad: a deadline of 0 never passes.</summary>
-        public DeploymentState WithDeadlineFrom(Timestamp now) =>
-            state.ProgressDeadline > 0 ? state with { RequireProgressBy = now.AddNanoseconds(state.ProgressDeadline) } : state;
-
-        /// <summary>Gives the group its whole progress deadline again, if that deadline has begun.</summary>
-        public DeploymentState WithNewDeadline(Timestamp now) => state.RequireProgressBy.IsZero ? state : state.WithDeadlineFrom(now);
-    }
-
-    extension(Evaluation eval)
-    {
-        public bool IsTerminal => eval.Status is EvalStatus.Complete or EvalStatus.Failed or EvalStatus.Canceled;
-
-        /// <summary>Gets the time before which the evaluation is not processed, or null.</summary>
-        public Timestamp? DelayedUntil =>
-            !eval.WaitUntil.IsZero ? eval.WaitUntil
-            : eval.Wait > 0 ? Timestamp.FromUnixNanoseconds(eval.CreateTime).AddNanoseconds(eval.Wait)
-            : null;
     }
 }
