@@ -14,11 +14,12 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
     // This number keeps the server busy, but is far below its limit of connections from one address.
     private const int AtOnce = 8;
 
-    // The description of this namespace in every cluster.
     private const string DefaultNamespace = "default";
+
+    // The description of that namespace in every cluster.
     private const string DefaultNamespaceDescription = "Default shared namespace";
 
-    private static readonly string[] OfJobs =
+    private static readonly string[] OmittedJobMembers =
     [
         "Status",
         "StatusDescription",
@@ -30,7 +31,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         "NomadTokenID", "VaultToken", "ConsulToken", "Payload", .. RemoteRecords.Bookkeeping,
     ];
 
-    private static readonly string[] OfJobsWithoutAllocations = ["Stable", "Dispatched", "ParentID", .. OfJobs];
+    private static readonly string[] OmittedJobMembersWithoutAllocations = ["Stable", "Dispatched", "ParentID", .. OmittedJobMembers];
 
     private readonly JobSecrets _secrets = new(options.KeepValues);
     private readonly SeedRecordFactory _records = new();
@@ -183,7 +184,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
             return null;
         }
 
-        var own = job.Without(options.Allocations ? OfJobs : OfJobsWithoutAllocations);
+        var own = job.Without(options.Allocations ? OmittedJobMembers : OmittedJobMembersWithoutAllocations);
         _secrets.Redact(own);
         return new RemoteJob(job, _records.Create(own, ModelJson.Default.Job), hasQueuedWork);
     }

@@ -74,7 +74,7 @@ internal sealed class JobFeed
     {
         var summary = state.JobSummaries.Find(new JobKey(job.Namespace, job.ID))?.Record.Summary;
         var groups = summary?.Values.ToList() ?? [];
-        var runsOnEveryNode = job.Type is JobType.System or JobType.Sysbatch;
+        var runsOnEveryNode = JobType.RunsOnEveryNode(job.Type);
         return new FeedJob(
             job.Namespace,
             job.ID,
@@ -98,7 +98,7 @@ internal sealed class JobFeed
             return 0;
         }
 
-        if (job.Type is JobType.System or JobType.Sysbatch)
+        if (JobType.RunsOnEveryNode(job.Type))
         {
             return summary?.Values.Sum(group => group.Queued + group.Starting) ?? 0;
         }

@@ -173,7 +173,7 @@ internal sealed class GroupVerdict
     private bool IsEndedByDrain(Allocation alloc) =>
         alloc.DesiredTransition.MigrateDisablePlacement == true || (IsOnEveryNode && !DisplacedWork.IsEvicted(alloc));
 
-    private bool IsOnEveryNode => Job?.Type is JobType.System or JobType.Sysbatch;
+    private bool IsOnEveryNode => JobType.RunsOnEveryNode(Job?.Type);
 
     // A replacement that had to wait for room has the name of its predecessor, but no link to it.
     private (string Name, string Node) SlotOf(Allocation alloc) => (alloc.Name, IsOnEveryNode ? alloc.NodeID : "");
