@@ -27,7 +27,7 @@ public sealed class JobStatusesPagingTests
 
         do
         {
-            var query = $"per_page={perPage}&reverse={reverse}&next_token={Uri.EscapeDataString(token)}";
+            var query = $"per_page={perPage}&reverse={(reverse ? "true" : "false")}&next_token={Uri.EscapeDataString(token)}";
             using var response = await server.Client.GetAsync(new Uri($"/v1/jobs/statuses?{query}", UriKind.Relative));
             using var page = JsonDocument.Parse(await response.Content.ReadAsStringAsync());
             seen.AddRange(page.RootElement.EnumerateArray().Select(job => job.GetProperty("ID").GetString()));

@@ -1,4 +1,6 @@
+using System.Buffers.Text;
 using System.Net;
+using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -28,6 +30,9 @@ public sealed class NodeClientsApiTests
         Assert.Equal(megabytes << 20, stats.GetProperty("Memory").GetProperty("Total").GetInt64());
         Assert.InRange(stats.GetProperty("Memory").GetProperty("Used").GetInt64(), 1, megabytes << 20);
         Assert.InRange(stats.GetProperty("CPU")[0].GetProperty("TotalPercent").GetDouble(), 0.1, 99);
+        Assert.Equal(
+            ["CPU", "User", "System", "Idle", "TotalPercent", "TotalTicks"],
+            stats.GetProperty("CPU")[0].EnumerateObject().Select(member => member.Name));
     }
 
     [Theory]
@@ -44,6 +49,19 @@ public sealed class NodeClientsApiTests
         await server.SendOkAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": false}""");
 
         Assert.Equal((HttpStatusCode.NotFound, "No path to node"), await server.SendAsync("GET", $"/v1/client/{what}?node_id={Node}"));
+    }
+
+    [Fact]
+    public async Task MachineThatIsOff_CanBeMadeReachable()
+    {
+        await using var server = await ManualCluster.StartAsync();
+        await ManualCluster.AddNodeAsync(server);
+        await server.SendOkAsync("PUT", $"/_emulator/node/{Node}/terminate");
+        Assert.Equal(HttpStatusCode.NotFound, (await server.SendAsync("GET", $"/v1/client/stats?node_id={Node}")).Status);
+
+        await server.SendOkAsync("PUT", $"/_emulator/node/{Node}/reachable", """{"Reachable": true}""");
+
+        Assert.Equal(HttpStatusCode.OK, (await server.SendAsync("GET", $"/v1/client/stats?node_id={Node}")).Status);
     }
 
     [Fact]
@@ -144,6 +162,30 @@ public sealed class NodeClientsApiTests
 
         var unknown = (await server.SendOkAsync("GET", "/_emulator")).GetProperty("Requests").GetProperty("Unknown");
         Assert.Equal($$"""{"{{method}} {{path}}":1}""", unknown.GetRawText());
+    }
+
+    [Fact]
+    public async Task Identity_HasNomadsClaims()
+    {
+        await using var server = await TestServer.StartAsync();
+        await server.RegisterAsync(more: """, "Status": "ready" """);
+
+        var claims = (await server.SendOkAsync("GET", $"/v1/client/identity?node_id={Node}")).GetProperty("Claims");
+
+        Assert.Equal(
+            ["aud", "exp", "iat", "jti", "nbf", "nomad_node_datacenter", "nomad_node_id", "nomad_node_pool", "sub"],
+            claims.EnumerateObject().Select(claim => claim.Name));
+    }
+
+    [Fact]
+    public async Task IntroductionToken_ExpiresAfterItsTtl()
+    {
+        await using var server = await TestServer.StartAsync();
+
+        var token = await server.SendOkAsync("POST", "/v1/acl/identity/client-introduction-token", """{"TTL": "10m"}""");
+
+        using var claims = JsonDocument.Parse(Base64Url.DecodeFromChars(token.GetProperty("JWT").GetString()!.Split('.')[1]));
+        Assert.Equal(600, claims.RootElement.GetProperty("exp").GetInt64() - claims.RootElement.GetProperty("iat").GetInt64());
     }
 
     [Fact]

@@ -93,7 +93,9 @@ public sealed class ReplacementTests : IDisposable
         var (state, reader) = (_store.Current, Wait(WatchKey.Whole(StateTable.Nodes)));
         _storage.Failure = new StorageException("The disk is full.");
 
-        Assert.Same(_storage.Failure, await Assert.ThrowsAsync<StorageException>(() => _store.ReplaceAsync(Fresh)));
+        var error = await Assert.ThrowsAsync<StorageException>(() => _store.ReplaceAsync(Fresh).WaitAsync(Timeouts.Long));
+
+        Assert.Same(_storage.Failure, error);
         Assert.Same(state, _store.Current);
         Assert.False(reader.IsCompleted);
         _storage.Failure = null;

@@ -142,7 +142,7 @@ internal sealed class WatchRegistry
         }
     }
 
-    private WatchIndex IndexOf(StateTable table, WatchSpace space) => _indexes[((int)space * Tables) + (int)table];
+    internal WatchIndex IndexOf(StateTable table, WatchSpace space) => _indexes[((int)space * Tables) + (int)table];
 }
 
 /// <summary>The key of a watch. Texts are compared ordinally.</summary>

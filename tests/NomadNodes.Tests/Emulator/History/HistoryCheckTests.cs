@@ -42,6 +42,22 @@ public sealed class HistoryCheckTests : ServerTest
         Assert.EndsWith($"node web: drain-started, by request 1: PUT /v1/node/{TestServer.NodeId}/drain", failed[1]);
     }
 
+    [Fact]
+    public async Task EqualPeaks_AreReportedAsTheFirst()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/clock", """{"Mode": "manual"}""");
+        foreach (var node in (string[])[TestServer.NodeId, TestServer.OtherId])
+        {
+            await ManualCluster.AddNodeAsync(Server, node);
+            await Server.SendOkAsync("PUT", $"/v1/node/{node}/drain", """{"DrainSpec": {"Deadline": 0}}""");
+            await ManualCluster.AdvanceAsync(Server, "1m");
+        }
+
+        var peak = (await Server.SendOkAsync("GET", "/_emulator/history")).GetProperty("Peaks")[0];
+
+        Assert.Equal(TestServer.NodeId, Assert.Single(peak.GetProperty("Drains").EnumerateArray()).GetProperty("ID").GetString());
+    }
+
     [Theory]
     [InlineData("drained-at-most?count=0")]
     [InlineData("drained-at-most?count=1&pool=a%0A%1B[2J")]

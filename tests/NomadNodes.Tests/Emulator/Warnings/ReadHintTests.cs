@@ -1,3 +1,7 @@
+using System.Net;
+using NomadNodes.Emulator;
+using NomadNodes.Tests.Support;
+
 namespace NomadNodes.Tests.Emulator;
 
 /// <summary>The hints about blocking queries, pages and stale reads.</summary>
@@ -169,6 +173,33 @@ public sealed class ReadHintTests : WarningTest
 
         (string, long)[] expected = count > 0 ? [("stale-own-write", count)] : [];
         Assert.Equal(expected, (await HintsAsync()).Select(hint => (hint.Kind, hint.Count)));
+    }
+
+    [Fact]
+    public async Task StaleOwnWrite_IsNoWriteThatWasRefused()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/condition", """{"Lagging": true}""");
+        await Server.SendOkAsync("PUT", "/v1/var/other", """{"Items": {"c": "d"}}""");
+
+        var (refusal, _) = await Server.SendAsync("PUT", "/v1/var/a?cas=1", """{"Items": {"c": "d"}}""");
+        var (read, _) = await Server.SendAsync("GET", "/v1/var/a?stale");
+
+        Assert.Equal((HttpStatusCode.Conflict, HttpStatusCode.NotFound), (refusal, read));
+        Assert.Empty(await HintsAsync());
+    }
+
+    [Fact]
+    public async Task StaleOwnWrite_IsNoReadThatWasCutOff()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/condition", """{"Lagging": true}""");
+        await Server.SendOkAsync("PUT", $"/v1/node/{Nodes[0]}/drain", """{"DrainSpec": {}}""");
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Method": "GET", "Drop": true}""");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => Server.SendAsync("GET", $"/v1/node/{Nodes[0]}?stale"));
+        var open = Server.Cluster.Get<OpenRequests>();
+        await Timeouts.WaitUntilAsync(() => open.Begun == open.Ended);
+
+        Assert.Empty(await HintsAsync());
     }
 
     private Task PassAsync(int seconds)

@@ -238,6 +238,19 @@ public sealed class BlockingQueryTests
         return 1;
     }
 
+    [Fact]
+    public async Task WaitForReadersAsync_DoesNotEnd_WhileAChangeIsStillWakingReaders()
+    {
+        var index = _watches.IndexOf(StateTable.Nodes, WatchSpace.Key);
+        index.BeginWakeUp();
+
+        var readers = _readers.WaitForReadersAsync(_ => true, count: 0, default);
+        Assert.False(readers.IsCompleted);
+        index.EndWakeUp();
+
+        Assert.Empty(await readers.WaitAsync(Timeouts.Long));
+    }
+
     private Task<ulong> Start(TestQuery query, ulong index, TimeSpan wait = default) =>
         Watch.OutOfContext(() => _blocking.RunAsync(query, new ReadOptions(index, wait), default).AsTask());
 
