@@ -91,6 +91,19 @@ public sealed class ExportHabitsTests : ServerTest
         await source.DisposeAsync();
     }
 
+    [Theory]
+    [InlineData("-")]
+    [InlineData("/dev/stdout")]
+    public async Task NameOfStandardOutput_IsNoFile(string name)
+    {
+        await using var source = await TestServer.StartAsync();
+
+        var (code, output, _) = await ExportAsync([], "--from", source.Address.ToString(), "--output", name);
+
+        Assert.Equal(0, code);
+        Assert.Contains("\"Nodes\"", output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task TokenWithTheDocumentedPolicy_ExportsEverything()
     {

@@ -64,6 +64,9 @@ public sealed class JobSecretsTests
 
     [Theory]
     [InlineData("https://deploy:p@ss:word@nomad.example/a@1.zip", "https://deploy:redacted@nomad.example/a@1.zip")]
+    [InlineData("nats://abc@nomad.example:4222,tls://abc@b", "nats://redacted@nomad.example:4222,tls://redacted@b")]
+    [InlineData("redis://abc@nomad.example/0", "redis://redacted@nomad.example/0")]
+    [InlineData("REDISS://abc:@nomad.example", "REDISS://redacted:@nomad.example")]
     [InlineData("git::https://abc@nomad.example/a.git", "git::https://redacted@nomad.example/a.git")]
     [InlineData("--db postgres://me@example:abc@db:5432/a -v", "--db postgres://me@example:redacted@db:5432/a -v")]
     [InlineData("s3::nomad.example/b?aws_access_key_secret=a/b&region=eu", "s3::nomad.example/b?aws_access_key_secret=redacted&region=eu")]
