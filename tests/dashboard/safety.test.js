@@ -75,16 +75,19 @@ withPage("whatever removes or replaces says how much, and can be canceled", asyn
   assert.equal(await page.locator("nn-messages").innerText(), "");
 });
 
-withPage("failing a job names its namesakes, and stopping all drains asks", async (page, server) => {
+withPage("failing a job spares its namesake, and stopping all drains asks", async (page, server) => {
   const { NodeID, NodeName } = await runWeb(server);
   await server.send("PUT", "/v1/namespace/shop", { Name: "shop" });
   await server.send("PUT", "/v1/jobs", { Job: { ...web, Namespace: "shop", Datacenters: ["nowhere"] } });
   await server.send("PUT", "/_emulator/allocations", { JobID: "web", Namespace: "shop", NodeID });
   await server.send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
-  await page.goto(`${server.address}/_emulator/ui/#jobs?job=default+web`);
+  await page.goto(`${server.address}/_emulator/ui/#jobs?job=shop+web`);
   await click(page.locator(".inner tr", { hasText: NodeName }).first(), "Fail…");
-  await page.getByRole("dialog").getByText(/Ends [23] allocations of shop\/web and web/).waitFor();
-  await submitDialog(page, {}, "Cancel");
+  await page.getByRole("dialog").getByText("Ends 1 allocation of shop/web with").waitFor();
+  await submitDialog(page, {}, "Fail");
+  await page.locator("nn-messages code").first().waitFor();
+  const allocations = /** @type {any[]} */ (await server.send("GET", "/v1/allocations?namespace=*"));
+  assert.deepEqual(allocations.filter(alloc => alloc.ClientStatus === "failed").map(alloc => alloc.Namespace), ["shop"]);
 
   await tab(page, "Drains");
   await click(page, "Stop all…");
