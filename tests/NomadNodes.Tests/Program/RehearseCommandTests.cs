@@ -55,6 +55,7 @@ public sealed class RehearseCommandTests : IDisposable
     [InlineData("Seed: .*no-such.json", "--seed", "no-such.json", "--drain", "Name == a")]
     [InlineData("Seed: ", "--seed=", "--drain", "Name == a")]
     [InlineData("^Filter: ", "--seed", "empty", "--drain", "Name == a")]
+    [InlineData("^--drain: .* Join the filters with 'or'", "--seed=demo", "--drain", "Name == a", "-drain=Name == b")]
     [InlineData("^Deadline: 'soon'", "--seed=demo", "--drain=Name == a", "--deadline=soon")]
     [InlineData("^--runs: 'many' .* from 1 to 100", "--seed=demo", "--drain=Name == a", "--runs=many")]
     [InlineData("^--runs: '101'", "--seed=demo", "--drain=Name == a", "--runs=101")]
@@ -125,6 +126,21 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.Equal(2, code);
         Assert.Matches("logs +g +1 +0 +0 +to the end +1 lost", output);
         Assert.Contains("Only system jobs of the selected nodes were lost. To leave them running, use --ignore-system.", output);
+    }
+
+    [Theory]
+    [InlineData("Status == ready", 0)]
+    [InlineData("Name == none", 1)]
+    public async Task MisspelledFieldOfTheSeed_IsNamed(string filter, int expected)
+    {
+        var file = Path.Combine(_directory.Path, "cluster.json");
+        await File.WriteAllTextAsync(file, """{"Fill": true, "Nodes": [{"Name": "a", "Status": "ready", "NodeClas": "old"}]}""");
+
+        var (code, output, errors) = await RunAsync("--seed", file, "--drain", filter, "--runs", "1", "--json");
+
+        Assert.Equal(expected, code);
+        Assert.Matches(@"\Anomadnodes: warning: Seed .*NodeClas.* Did you mean NodeClass\?", errors);
+        Assert.DoesNotContain("NodeClas", output, StringComparison.Ordinal);
     }
 
     [Fact]
