@@ -5,6 +5,7 @@ using NomadNodes.Cli.Rehearse;
 
 UnixSignals.RestoreInterrupt();
 StandardOutput.UseUtf8();
+StandardOutput.OutliveTerminal();
 return ProgramTexts.RedirectHelp(args) switch
 {
     [ExecCommand.Name, .. var rest] => await ExecCommand.RunAsync(rest),

@@ -2,9 +2,7 @@ using System.Text;
 
 namespace NomadNodes.Cli;
 
-/// <summary>
-/// Sets the encoding and the line ends of the program's output. By default, .NET replaces characters that the locale or code page lacks.
-/// </summary>
+/// <summary>Sets the encoding and the line ends of the program's output, and what happens if it cannot be written.</summary>
 internal static class StandardOutput
 {
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
@@ -12,7 +10,23 @@ internal static class StandardOutput
     /// <summary>Ends lines with a line feed on Windows, too. Scripts compare the output of <c>nomad</c>, which has no CRLF.</summary>
     public static void UseLineFeeds() => Console.Out.NewLine = Console.Error.NewLine = "\n";
 
-    /// <summary>Makes standard output and standard error UTF-8, as those of the <c>nomad</c> command are.</summary>
+    /// <summary>
+    /// Lets a command in the background go on after its terminal has closed. Standard output that is a file has the command's result, so
+    /// its failures stay errors.
+    /// </summary>
+    public static void OutliveTerminal()
+    {
+        Console.SetError(new OptionalWriter(Console.Error));
+        if (!Console.IsOutputRedirected)
+        {
+            Console.SetOut(new OptionalWriter(Console.Out));
+        }
+    }
+
+    /// <summary>
+    /// Makes standard output and standard error UTF-8, as those of the <c>nomad</c> command are. By default, .NET replaces characters that
+    /// the locale or code page lacks.
+    /// </summary>
     public static void UseUtf8()
     {
         if (Console.OutputEncoding.CodePage == Utf8.CodePage)
