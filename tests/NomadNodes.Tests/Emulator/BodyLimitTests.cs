@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -37,6 +38,20 @@ public sealed class BodyLimitTests : IAsyncLifetime
         var body = "{}".PadRight(1000);
 
         Assert.Equal(8, (await _server.SendOkAsync("PUT", "/_emulator/nodes", body)).GetProperty("Index").GetInt32());
+    }
+
+    [Theory]
+    [InlineData(1000, HttpStatusCode.OK)]
+    [InlineData(1001, HttpStatusCode.RequestEntityTooLarge)]
+    [InlineData(5000, HttpStatusCode.RequestEntityTooLarge)]
+    public async Task DocumentOfAReset_IsMeasuredWithoutItsEscapes(int length, HttpStatusCode expected)
+    {
+        var body = JsonSerializer.Serialize(new { Document = "{}".PadRight(length, '\n') });
+
+        var (status, text) = await _server.SendAsync("POST", "/_emulator/reset", body);
+
+        Assert.Equal(expected, status);
+        Assert.Equal(status != HttpStatusCode.OK, text.Contains("larger than 1000 bytes", StringComparison.Ordinal));
     }
 
     [Fact]

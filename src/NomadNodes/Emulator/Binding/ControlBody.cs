@@ -63,11 +63,13 @@ internal sealed class ControlBody : IBoundArgument
         }
         catch (BadHttpRequestException error) when (error.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            var limit = context.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
-            var text = $"The body is larger than {limit} bytes. Send a smaller one, or raise the setting Http:Limits:MaxBodyBytes.";
-            return new ControlBody { Rejection = new ControlError([text], error.StatusCode) };
+            return new ControlBody { Rejection = TooLarge(context.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize) };
         }
     }
+
+    public static ControlError TooLarge(long? limit) => new(
+        [$"The body is larger than {limit} bytes. Send a smaller one, or raise the setting Http:Limits:MaxBodyBytes."],
+        StatusCodes.Status413PayloadTooLarge);
 
     /// <summary>Reads and validates a JSON object. A missing body counts as an empty object.</summary>
     public static T? ParseObject<T>(ReadOnlyMemory<byte> body, DocumentErrors errors, IValidator<T>? rules = null)

@@ -1,3 +1,4 @@
+using System.Text;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -21,5 +22,31 @@ internal sealed class ResetSeeds(ServerSettings settings, SeedCatalog seeds)
         var wanted = name ?? settings.Seed;
         seeds.WarnOfHiddenFiles(wanted, errors);
         return seeds.Read(wanted, errors);
+    }
+
+    /// <summary>Reads the document or the seed of a request, and gives its management token the request's secret.</summary>
+    /// <returns>The seed, or null if it has errors.</returns>
+    public StateDocument? ReadFor(ResetRequest request, DocumentErrors errors)
+    {
+        if (request.BootstrapSecret is not null && !(request.Acl ?? settings.Acl.Enabled))
+        {
+            errors.Add("BootstrapSecret: needs ACLs. Set Acl to true, or leave out the secret.");
+        }
+
+        var seed = request.Document is { } text
+            ? StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), errors, nameof(request.Document))
+            : ReadSeed(request.Seed, errors);
+        if (seed is null)
+        {
+            return null;
+        }
+
+        seed = KeptToken.Complete(seed, request.BootstrapSecret);
+        if (request.Document is not null)
+        {
+            ExportedStateSecrets.WarnOfMissing(seed, known: null, errors);
+        }
+
+        return seed;
     }
 }

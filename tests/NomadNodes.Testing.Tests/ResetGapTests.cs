@@ -1,0 +1,126 @@
+using System.Net;
+using System.Text;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using NomadNodes.Testing.Control;
+using NomadNodes.Testing.Handles;
+
+namespace NomadNodes.Testing.Tests;
+
+/// <summary>A reset publishes its seed and its token at once.</summary>
+public sealed class ResetGapTests
+{
+    private const string Secret = "5ec4e7a0-0000-4000-8000-000000000001";
+    private const string TwoNodes = """{"Fill": true, "Nodes": [{"Name": "a", "Status": "ready"}, {"Name": "b", "Status": "ready"}]}""";
+    private const string TokenWithoutSecret = """{"ACL": {"Tokens": [{"Name": "root", "Type": "management"}]}}""";
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, null)]
+    [InlineData(true, Secret)]
+    public async Task Watcher_AlwaysSeesTheSeed_AndKeepsItsToken(bool acl, string? token)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.Token, o.SeedDocument) = (acl, token, TwoNodes));
+
+        await AssertWatchSeesAsync(nomad, nodes: 2);
+    }
+
+    [Fact]
+    public async Task AdditionalCluster_KeepsItsToken()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        await using var cluster = await nomad.Clusters.CreateAsync("other", o => o.Acl = true);
+
+        await AssertWatchSeesAsync(cluster, nodes: 0);
+    }
+
+    [Fact]
+    public async Task OtherSeed_ReplacesTheDocument_ButNotTheToken()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.SeedDocument) = (true, TwoNodes));
+
+        await nomad.State.ResetAsync(o => o.Seed = "empty");
+        var without = await nomad.Nodes.ListAsync();
+        await nomad.State.ResetAsync();
+
+        Assert.Empty(without);
+        Assert.Equal(2, (await nomad.Nodes.ListAsync()).Count);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task SeededTokenWithoutASecret_KeepsTheGeneratedOne(bool isExported)
+    {
+        await using var source = await NomadServer.StartAsync(o => o.Acl = true);
+        var seed = isExported ? await source.State.ExportAsync() : TokenWithoutSecret;
+        await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.SeedDocument) = (true, seed));
+        var token = nomad.Token;
+
+        await AssertWatchSeesAsync(nomad, nodes: 0);
+
+        Assert.Equal(token, nomad.Token);
+    }
+
+    [Fact]
+    public async Task SimulationSeed_GivesTheNodesTheSameIds_AfterAReset()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.SimulationSeed, o.SeedDocument) = (true, 7, TwoNodes));
+        var before = await nomad.Nodes.ListAsync();
+
+        await nomad.State.ResetAsync();
+
+        Assert.Equal(before.Select(node => node.ID), (await nomad.Nodes.ListAsync()).Select(node => node.ID));
+    }
+
+    [Theory]
+    [InlineData("\"")]
+    [InlineData("\u0001")]
+    [InlineData("\U0001F600")]
+    public async Task DocumentAtTheSizeLimit_IsNotTooLargeForAReset(string escapedInJson)
+    {
+        var seed = $"{TwoNodes} /* {string.Concat(Enumerable.Repeat(escapedInJson, 100_000))} */";
+        await using var nomad = await NomadServer.StartAsync(o =>
+        {
+            (o.Acl, o.SeedDocument) = (true, seed);
+            o.Adjust = settings => settings with { Http = settings.Http with { MaxBodyBytes = Encoding.UTF8.GetByteCount(seed) } };
+        });
+
+        await AssertWatchSeesAsync(nomad, nodes: 2);
+    }
+
+    [Fact]
+    public async Task ServerInAnotherProcess_GetsNoFieldThatEarlierVersionsReject()
+    {
+        JsonObject? sent = null;
+        await using var other = await OtherServer.StartAsync(app =>
+        {
+            app.MapPost("/_emulator/reset", (JsonObject body) => sent = body);
+            app.MapGet("/v1/acl/token/self", () => Results.Ok());
+        });
+        using var link = new ServerLink(new LinkTarget(other.Address));
+
+        await new StateHandle(link, new Reseeding(document: null, isAclOn: true, Secret)).ResetAsync();
+
+        Assert.Equal("{}", sent?.ToJsonString());
+    }
+
+    private static async Task AssertWatchSeesAsync(NomadServer nomad, int nodes)
+    {
+        using var http = nomad.CreateClient();
+        var watch = http.GetAsync("/v1/nodes?index=1000000");
+        await nomad.Requests.WaitForWatchersAsync("/v1/nodes");
+
+        var reset = nomad.State.ResetAsync();
+        using var released = await watch;
+        using var repeated = await http.GetAsync("/v1/nodes");
+        await reset;
+
+        foreach (var response in new[] { released, repeated })
+        {
+            Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+            Assert.Equal(nodes, JsonNode.Parse(await response.Content.ReadAsStringAsync())!.AsArray().Count);
+        }
+    }
+}
