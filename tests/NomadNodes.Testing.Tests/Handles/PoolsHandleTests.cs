@@ -74,6 +74,26 @@ public sealed class PoolsHandleTests
             (await Assert.ThrowsAsync<NomadControlException>(() => nomad.Pools.GetAsync("empty"))).StatusCode);
     }
 
+    [Theory]
+    [InlineData(0.9, 0)]
+    [InlineData(0.8, 0)]
+    [InlineData(0.6, 0)]
+    [InlineData(0.4, 1)]
+    [InlineData(0.0, 1)]
+    public async Task UseAsync_LetsWaitingWorkStart_OnlyIfItFitsBesideTheNewLoad(double share, int expected)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await nomad.Nodes.AddAsync(n => n.WithResources(cpu: 4000, memory: 8000));
+        await nomad.Pools.UseAsync("default", cpu: 0.8);
+        await nomad.Jobs.RegisterAsync("web", j => j.WithResources(cpu: 2000, memory: 64));
+
+        await nomad.Pools.UseAsync("default", share);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(expected, (await nomad.Jobs.AllocationsAsync("web")).Count);
+        Assert.Equal("complete", Assert.Single(await nomad.Jobs.AllocationsAsync("load-default-1")).ClientStatus);
+    }
+
     [Fact]
     public async Task UseAsync_OccupiesTheNodes_UntilTheNextCall()
     {
