@@ -1,5 +1,7 @@
 using System.Net;
 using System.Text.Json;
+using NomadNodes.Emulator;
+using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -15,6 +17,28 @@ public sealed class ScaleTests : ServerTest
         Assert.Equal("""{"Index":12,"Count":5,"Added":5,"Removed":0}""", added.GetRawText());
         Assert.Equal("""{"Index":13,"Count":2,"Added":0,"Removed":3}""", removed.GetRawText());
         Assert.Equal(["fleet-00001", "fleet-00002"], await NamesAsync());
+    }
+
+    [Fact]
+    public async Task SimultaneousCalls_LeaveASizeThatOneOfThemAskedFor()
+    {
+        var fleet = Server.Cluster.Get<Fleet>();
+        var plan = new FleetPlan(20, new Node(), [], Boot: null);
+        await fleet.ScaleAsync(plan);
+        using var writerCanGoOn = new ManualResetEventSlim();
+        var isWriterBusy = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var otherWrite = Task.Run(() => Server.Cluster.Store.WriteAsync(_ =>
+        {
+            isWriterBusy.SetResult();
+            return writerCanGoOn.Wait(Timeouts.Long);
+        }));
+        await isWriterBusy.Task;
+
+        var calls = Task.WhenAll(fleet.ScaleAsync(plan with { Count = 40 }), fleet.ScaleAsync(plan with { Count = 10 }));
+        writerCanGoOn.Set();
+        await Task.WhenAll(otherWrite, calls);
+
+        Assert.Equal(10, Server.App.NodeCount);
     }
 
     /// <summary>Generated clients send every member of a type.</summary>
