@@ -104,6 +104,20 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
         Assert.Equal("ended-while-stopping", Assert.Single(await HintsAsync()).Kind);
     }
 
+    [Fact]
+    public async Task DrainBeforeTheWorkWasPlaced_DoesNotTurnTheWarningIntoAHint()
+    {
+        foreach (var step in new[] { "drain", "1m", "uncordon" })
+        {
+            await TakeAsync(step, byService: "null");
+        }
+
+        await PlayAsync("cordon stop-allocations 3s terminate:true");
+
+        await SingleAsync("removed-while-running");
+        Assert.DoesNotContain(await HintsAsync(), hint => hint.Kind == "ended-while-stopping");
+    }
+
     [Theory]
     [InlineData("terminate:true drain 5m purge", false)]
     [InlineData("terminate:true drain 5m save restore purge", false)]
@@ -213,6 +227,8 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
             "cancel" => Server.SendOkAsync("PUT", node + "/drain", """{"MarkEligible": true}"""),
             "failed-drain" => FailAsync(node + "/drain"),
             "cordon" => Server.SendOkAsync("PUT", node + "/eligibility", """{"Eligibility": "ineligible"}"""),
+            "uncordon" => Server.SendOkAsync("PUT", node + "/eligibility", """{"Eligibility": "eligible"}"""),
+            "stop-allocations" => StopAllocationsAsync(node),
             "purge" => Server.SendOkAsync("PUT", node + "/purge"),
             "silence" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": true}"""),
             "hear" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": false}"""),
@@ -229,6 +245,14 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
 
         Task RebootAsync(string time) =>
             Server.SendOkAsync("PUT", agent + "/reboot", $$"""{"JoinAfter": "{{time}}", "ByService": {{byService}}}""");
+    }
+
+    private async Task StopAllocationsAsync(string node)
+    {
+        foreach (var alloc in (await Server.SendOkAsync("GET", node + "/allocations")).EnumerateArray())
+        {
+            await Server.SendOkAsync("PUT", $"/v1/allocation/{alloc.GetProperty("ID").GetString()}/stop");
+        }
     }
 
     private async Task FailAsync(string path)
