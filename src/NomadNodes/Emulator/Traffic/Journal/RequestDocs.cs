@@ -36,7 +36,10 @@ internal static class RequestDocs
         ParameterDoc.Text(
             "token", "Selects requests with the ACL token that has this accessor ID.", "7a5f1f4b-0f3c-4f6e-9a0a-0d8b6a4f2c11"),
         ParameterDoc.Text("pointer", "Selects requests whose JSON body has a value at this JSON pointer.", "/MarkEligible"),
-        ParameterDoc.Text("equals", "The value at the pointer. Write a string without quotes, and any other value as JSON.", "true"),
+        ParameterDoc.Text(
+            "equals",
+            "The value at the pointer. Write a string without quotes, and any other value as JSON. Field names are case-insensitive.",
+            "true"),
         ParameterDoc.Number("after", "Selects requests with a higher Sequence.", "0"),
         ParameterDoc.Switch("pending", "True selects requests that are waiting for their response, and false selects the others.", "false"),
     ];

@@ -13,6 +13,10 @@ public sealed class BodyComparisonTests
     [InlineData("/Spec", """{"Tags":["\u0061",1],"Deadline":-1}""", true)]
     [InlineData("/Spec", """{"Deadline":-1}""", false)]
     [InlineData("/Spec", """{"Tags":["a",1],"Deadline":-1,"More":0}""", false)]
+    [InlineData("/spec", """{"tags":["a",1],"DEADLINE":-1}""", true)]
+    [InlineData("/Spec", """{"tags":["A",1],"deadline":-1}""", false)]
+    [InlineData("/Spec", """{"deadline":-1,"Deadline":-1}""", false)]
+    [InlineData("/Auth", """{"user":"u","password":"p"}""", null)]
     [InlineData("/Spec", "no JSON", false)]
     [InlineData("/Spec/Tags", """["a",1]""", true)]
     [InlineData("/Spec/Tags", """[1,"a"]""", false)]
@@ -33,6 +37,14 @@ public sealed class BodyComparisonTests
         Assert.Equal(expected, Find(Body + "}", place).Matches(wanted));
         Assert.Equal(expected, Find(Body + padding, place).Matches(wanted));
     }
+
+    [Theory]
+    [InlineData("""{"a": [{"b": 1}]}""", """{"A": [{"B": 1}]}""", true)]
+    [InlineData("""{"a": 1, "A": 2}""", """{"A": 2, "a": 1}""", true)]
+    [InlineData("""{"a": 1, "A": 2}""", """{"A": 1, "a": 2}""", false)]
+    [InlineData("""{"a": 1, "A": 1}""", """{"a": 1}""", false)]
+    public void Names_AreCaseInsensitiveAtEachDepth_ButTheExactNameComesFirst(string recorded, string wanted, bool expected) =>
+        Assert.Equal(expected, Find(recorded, "").Matches(wanted));
 
     [Fact]
     public void WhiteSpace_DoesNotMakeACutValueDiffer()
