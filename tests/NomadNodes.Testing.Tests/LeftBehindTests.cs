@@ -90,7 +90,7 @@ public sealed class LeftBehindTests
         Assert.DoesNotContain("The test has caused", text, StringComparison.Ordinal);
         Assert.Matches(
             @"These nodes remain after their drain:\n.*\nClutter has added these drains:\n.*\n.*\nA sweep has injected these failures:\n"
-                + @"(  .*\n)+The failure .* of a sweep is planned\. The plan outlasts a reset, .*\z",
+                + @"(  .*\n)+The failure .* of a sweep is planned\.\z",
             text);
     }
 

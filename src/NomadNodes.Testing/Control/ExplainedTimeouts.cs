@@ -1,6 +1,6 @@
 namespace NomadNodes.Testing.Control;
 
-/// <summary>Adds the server's explanation to timeouts.</summary>
+/// <summary>Adds what the service's host shows, and the server's explanation, to timeouts.</summary>
 internal static class ExplainedTimeouts
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -12,14 +12,16 @@ internal static class ExplainedTimeouts
     /// <param name="lastSeen">The last response of the server, or null if there was none.</param>
     /// <param name="about">The ID of the job or node that was waited for, or null.</param>
     /// <param name="isAdvancing">Whether the wait has advanced the clock itself. Otherwise the message says how to advance it.</param>
+    /// <param name="host">The host of the wait, or null for that of the latest clock run.</param>
     public static async Task<NomadTimeoutException> TimeoutAsync(
         this ServerLink link,
         string message,
         CancellationToken cancellationToken,
         string? lastSeen = "",
         string? about = null,
-        bool isAdvancing = true) =>
-        new(message, lastSeen, await ExplainAsync(link, about, isAdvancing, cancellationToken));
+        bool isAdvancing = true,
+        ServiceHost? host = null) =>
+        new(link.AddHostTo(message, host), lastSeen, await ExplainAsync(link, about, isAdvancing, cancellationToken));
 
     private static async Task<string?> ExplainAsync(ServerLink link, string? about, bool isAdvancing, CancellationToken cancellationToken)
     {

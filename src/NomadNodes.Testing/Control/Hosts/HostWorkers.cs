@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -11,6 +12,7 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<Task, Task> _verdicts = [];
+    private readonly ConcurrentQueue<Task> _returned = [];
     private readonly TaskCompletionSource<Task> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly bool _stopsTheHost = options.BackgroundServiceExceptionBehavior is BackgroundServiceExceptionBehavior.StopHost;
     private volatile IHostedService[]? _services;
@@ -21,6 +23,9 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
 
     /// <summary>Gets the workers that have been started. The framework skips one whose <c>StartAsync</c> does nothing, too.</summary>
     public IEnumerable<BackgroundService> Started => All.Where(worker => worker.ExecuteTask is not null);
+
+    /// <summary>Gets the workers that have returned by themselves, and not because the host was stopped or disposed.</summary>
+    public IEnumerable<BackgroundService> Returned => Started.Where(worker => _returned.Contains(worker.ExecuteTask));
 
     /// <summary>Gets whether the user has added a hosted service that is no worker.</summary>
     public bool HasOtherServices => _services?.Any(IsOtherServiceOfUser) is true;
@@ -116,8 +121,26 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         }
     }
 
+    private bool IsHostRunning()
+    {
+        try
+        {
+            // A disposal cancels the workers without a stop. Only the container shows it.
+            return !host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
+        }
+        catch (ObjectDisposedException)
+        {
+            return false;
+        }
+    }
+
     private void Judge(Task work, bool hasEndedUnseen)
     {
+        if (work.IsCompletedSuccessfully && IsHostRunning())
+        {
+            _returned.Enqueue(work);
+        }
+
         if (work.IsCompletedSuccessfully || (work.IsCanceled && IsCancelledByTheStop(work, hasEndedUnseen)))
         {
             return;
