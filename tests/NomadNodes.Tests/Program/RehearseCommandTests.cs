@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Cli.Rehearse;
 using NomadNodes.Tests.Emulator.Rehearsals;
 using NomadNodes.Tests.Processes;
@@ -151,6 +152,16 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.Equal(0, code);
         Assert.Contains("No allocations run on the selected nodes.", output);
         Assert.Contains(@"already waiting before the drain: big\u001b.", output);
+    }
+
+    [Theory]
+    [InlineData("system", true)]
+    [InlineData("service", false)]
+    public async Task Json_SaysWhetherAGroupStaysBelow(string type, bool expected)
+    {
+        var (_, output) = await RehearseAsync(new RehearsalSeed("ab").Job("work", "a", type: type).Json, "--runs", "1", "--json");
+
+        Assert.Equal(expected, JsonNode.Parse(output)!["Jobs"]![0]!["StaysBelow"]!.GetValue<bool>());
     }
 
     [Fact]

@@ -58,11 +58,11 @@ internal sealed class GroupVerdict
         var evicted = _displaced.FindAll(DisplacedWork.IsEvicted);
         if (evicted.Count == 0)
         {
-            return row with { IsUnjudged = true, Reason = reason };
+            return row with { Judged = false, Reason = reason };
         }
 
         var withLoss = WithLoss(row, evicted.Count, evicted, needsPlace: false);
-        return withLoss with { IsUnjudged = true, Reason = $"{withLoss.Reason}; the rest is {reason}" };
+        return withLoss with { Judged = false, Reason = $"{withLoss.Reason}; the rest is {reason}" };
     }
 
     /// <summary>The allocations of a service are interchangeable, so their number decides.</summary>

@@ -121,7 +121,7 @@ internal sealed class Rehearsal(
             work.SelectedNodes.Count,
             Finished: !open.Any(drain => work.SelectedNodes.Contains(drain.ID)),
             DurationText.Of(duration),
-            [.. jobs.OrderByDescending(job => job.Lost > 0).ThenByDescending(job => job.IsUnjudged)],
+            [.. jobs.OrderByDescending(job => job.Lost > 0).ThenBy(job => job.Judged)],
             _timeline.FindAll(step => groups.Contains(new GroupKey(step.Namespace, step.JobID, step.TaskGroup))),
             [.. open.OrderByDescending(drain => work.SelectedNodes.Contains(drain.ID))]);
     }

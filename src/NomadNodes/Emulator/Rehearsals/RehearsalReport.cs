@@ -53,8 +53,11 @@ internal sealed record RehearsalJob(
     /// <summary>Why work is lost or not judged, or why a change of the counts is no loss; empty if there is nothing to explain.</summary>
     public string Reason { get; init; } = Unplaced;
 
-    /// <summary>Gets whether work needs another node, and the copy cannot tell which nodes its volumes allow.</summary>
-    internal bool IsUnjudged { get; init; }
+    /// <summary>False if work needs another node, and the copy cannot tell which nodes its volumes allow.</summary>
+    public bool Judged { get; init; } = true;
+
+    /// <summary>Whether fewer allocations ran at the end than before. The time below then counts only until the end of the run.</summary>
+    public bool StaysBelow => After < Before;
 
     /// <summary>Gets whether the group would lose nothing if the selected drains ignored system jobs.</summary>
     internal bool IsStoppedSystemJob { get; init; }

@@ -41,7 +41,7 @@ internal static class RehearsalVerdict
 
     private static int LossOf(RehearsalReport report) => report.Jobs.Sum(job => job.Lost);
 
-    private static bool HasUnjudgedWork(RehearsalReport report) => report.Jobs.Any(job => job.IsUnjudged);
+    private static bool HasUnjudgedWork(RehearsalReport report) => report.Jobs.Any(job => !job.Judged);
 }
 
 /// <summary>The report of one run, and how that run started its drains.</summary>

@@ -15,7 +15,7 @@ internal static class RehearseDocs
                 """{"Filter": "NodePool == \"prod-eng\"", "Deadline": "1h", "IgnoreSystemJobs": false, "Longest": "24h", "Runs": 10}""",
                 typeof(RehearseRequest))),
         ControlDocs.Response("The report.", new Example(
-            """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": "", "Lost": 0, "Reason": ""}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}], "Drains": [], "Passed": true, "Runs": 10, "RunsWithLoss": 0, "Verdict": "The rehearsal passed in 10 runs.", "Note": ""}""",
+            """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": "", "Lost": 0, "Reason": "", "Judged": true, "StaysBelow": false}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}], "Drains": [], "Passed": true, "Runs": 10, "RunsWithLoss": 0, "Verdict": "The rehearsal passed in 10 runs.", "Note": ""}""",
             typeof(RehearsalReport))),
         "Filter: selects no node.") with
     {
@@ -31,10 +31,9 @@ internal static class RehearseDocs
               ends when `Longest` has passed on the copy's clock since its last drain started. `Drains` lists the drains that are then
               still in progress. `Finished` and `Duration` concern only the selected nodes.
             * `Before`, `Lowest` and `After` count running allocations, including those that are stopping. `TimeBelow` is how long the group
-              had fewer of them than before, until the end of the run.
+              had fewer of them than before, until the end of the run. `StaysBelow` is true if it still had fewer at that end.
             * `Lost` counts the [lost allocations](commands.md#the-verdict) of a group, and groups with a loss come first. `Reason` explains
-              the loss, why a change is none, or why the group was `not judged`. `Unplaced` is the reason why allocations could not be
-              placed.
+              the loss, why a change is none, or why `Judged` is false. `Unplaced` is the reason why allocations could not be placed.
 
             The command [`nomadnodes rehearse`](commands.md#nomadnodes-rehearse) rehearses without a running server.
             """,

@@ -26,6 +26,7 @@ public sealed class UnmodelledVolumesTests
         Assert.Equal(0, report.RunsWithLoss);
         Assert.StartsWith("2 of 2 runs had work that was not judged.", report.Verdict, StringComparison.Ordinal);
         Assert.Equal([$"not judged: the copy cannot model the {kind} volume data", ""], report.Jobs.Select(job => job.Reason));
+        Assert.Equal([false, true], report.Jobs.Select(job => job.Judged));
         Assert.Contains("a rehearsal does not judge their moves: 'db'.", summary, StringComparison.Ordinal);
     }
 

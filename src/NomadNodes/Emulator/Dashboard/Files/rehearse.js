@@ -5,7 +5,7 @@ import { ask, show } from "./dialog.js";
 import { html } from "./html.js";
 import { durationText, nanoseconds, plural } from "./text.js";
 
-/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Lost: number, Reason: string}} GroupReport */
+/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Lost: number, Reason: string, Judged: boolean, StaysBelow: boolean}} GroupReport */
 /** @typedef {{After: string, Namespace: string, JobID: string, TaskGroup: string, Running: number}} Step */
 /** @typedef {{Nodes: number, Finished: boolean, Duration: string, Jobs: GroupReport[], Timeline: Step[], Drains: {Name: string, WaitsFor: string[]}[], Passed: boolean, Verdict: string, Note: string}} Report */
 
@@ -26,12 +26,12 @@ export async function rehearse(selection) {
 const seconds = text => (nanoseconds(text) ?? 0) / 1e9;
 
 /** @param {GroupReport} job */
-const fails = job => job.Lost > 0 || job.Reason.startsWith("not judged");
+const fails = job => job.Lost > 0 || !job.Judged;
 
 /** @param {Report} report */
 function view(report) {
   const lost = report.Jobs.filter(job => job.Lost > 0);
-  const recovered = report.Jobs.filter(job => !fails(job) && job.Lowest < job.Before && job.After >= job.Before);
+  const recovered = report.Jobs.filter(job => !fails(job) && job.Lowest < job.Before && !job.StaysBelow);
   // The server lists the groups that fail first, and none of them is cut off.
   const rows = report.Jobs.slice(0, Math.max(mostRows, report.Jobs.filter(fails).length));
   return html`
@@ -44,7 +44,7 @@ function view(report) {
     ${report.Drains.slice(0, mostRows).map(drain => html`<p class="hint">The drain of ${drain.Name} waits for ${drain.WaitsFor.join("; ")}.</p>`)}
     ${report.Jobs.length > 0 && html`<table class="card"><thead><tr><th>Job</th><th>Group</th><th class="number">Before</th><th class="number">Lowest</th><th class="number">After</th><th class="number">Time below</th><th class="wide">Instances over time</th></tr></thead>
     <tbody>${rows.map(job => html`<tr class="${fails(job) && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
-      <td class="number" data-label="below for">${job.After < job.Before ? "to the end" : job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Reason}</td></tr>`)}</tbody></table>`}
+      <td class="number" data-label="below for">${job.StaysBelow ? "to the end" : job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Reason}</td></tr>`)}</tbody></table>`}
     ${report.Jobs.length > rows.length && html`<p>${plural(report.Jobs.length - rows.length, "more group")} in the response of the command.</p>`}`;
 }
 
