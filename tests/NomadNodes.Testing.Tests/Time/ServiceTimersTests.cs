@@ -21,7 +21,7 @@ public sealed class ServiceTimersTests
 
         // Each reading of the time advances it.
         _realTime.AutoAdvanceAmount = LongerThanABlock;
-        var isBlocked = SpinWait.SpinUntil(() => !_timers.IsFiring, Timeouts.TooLong);
+        var isBlocked = SpinWait.SpinUntil(() => !_timers.PollFiring(), Timeouts.TooLong);
         _mayReturn.SetResult();
 
         Assert.True(isBlocked);
@@ -36,7 +36,7 @@ public sealed class ServiceTimersTests
             _mayReturn.Task.Wait();
         });
 
-        var isFiring = _timers.IsFiring;
+        var isFiring = _timers.PollFiring();
         _mayReturn.SetResult();
 
         Assert.True(isFiring);
@@ -51,9 +51,9 @@ public sealed class ServiceTimersTests
             _mayReturn.Task.Wait();
         });
 
-        var isFiringAtFirst = _timers.IsFiring;
+        var isFiringAtFirst = _timers.PollFiring();
         _realTime.Advance(LongerThanABlock);
-        var isFiringLater = _timers.IsFiring;
+        var isFiringLater = _timers.PollFiring();
         _mayReturn.SetResult();
 
         Assert.True(isFiringAtFirst);

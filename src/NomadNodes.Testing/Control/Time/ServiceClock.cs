@@ -140,7 +140,7 @@ internal sealed class ServiceClock(ServerLink link)
 
     private async Task WaitWhileFiringAsync(TimeSpan longest, CancellationToken cancellationToken)
     {
-        for (var waited = Stopwatch.StartNew(); _provider?.Timers.IsFiring is true && waited.Elapsed < longest;)
+        for (var waited = Stopwatch.StartNew(); _provider?.Timers.PollFiring() is true && waited.Elapsed < longest;)
         {
             await Task.Delay(1, cancellationToken);
         }

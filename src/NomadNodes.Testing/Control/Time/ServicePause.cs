@@ -92,7 +92,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
         {
             Holders = _clock.Holds.Places,
             RequestInProgress = look.Waiting ? null : look.Reason,
-            IsInCallback = timers?.IsFiring is true,
+            IsInCallback = timers?.PollFiring() is true,
             IsCallingHandle = link.IsCalling,
             IsComputing = _clock.Threads.IsAnyRunning,
             HasTimer = timers?.Next is not null,

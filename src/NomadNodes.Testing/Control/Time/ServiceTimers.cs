@@ -22,19 +22,6 @@ internal sealed class ServiceTimers(TimeProvider realTime)
     /// <summary>Gets the number of callbacks that have begun.</summary>
     public int Fired => _fired;
 
-    /// <summary>Gets whether a callback runs or is about to. One that blocks its thread counts as waiting.</summary>
-    public bool IsFiring
-    {
-        get
-        {
-            lock (_lock)
-            {
-                BeginFiring();
-                return _firing is not null;
-            }
-        }
-    }
-
     /// <summary>Gets the time of the first timer, or null if none is set.</summary>
     public TimeSpan? Next
     {
@@ -112,6 +99,16 @@ internal sealed class ServiceTimers(TimeProvider realTime)
                 _firing = new Firing();
                 ThreadPool.UnsafeQueueUserWorkItem(Fire, _firing, preferLocal: false);
             }
+        }
+    }
+
+    /// <summary>Calls <see cref="BeginFiring"/>, and returns whether a callback runs or is about to. A blocked one does not run.</summary>
+    public bool PollFiring()
+    {
+        lock (_lock)
+        {
+            BeginFiring();
+            return _firing is not null;
         }
     }
 
