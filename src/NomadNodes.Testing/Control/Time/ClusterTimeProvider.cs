@@ -7,7 +7,6 @@ namespace NomadNodes.Testing.Control;
 /// </summary>
 internal sealed class ClusterTimeProvider : TimeProvider
 {
-    // Others, such as the dashboard, can change the clock.
     private static readonly TimeSpan ReadInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongestDelay = TimeSpan.FromMilliseconds(uint.MaxValue - 1);
 
