@@ -8,7 +8,6 @@ internal static class HistoryCheckDocs
     private const string GroupRules = """
         * The check of a group starts when all its allocations are running for the first time.
         * An allocation that Nomad has marked to stop does not count as running.
-        * For batch and system jobs, allocations that wait for a node do not count as missing.
         * If your service terminates or reboots a [busy machine](checks.md#terminating-a-node-that-runs-jobs), its allocations of
           service and batch jobs stop counting at once. They count again when the client reports them after its next start. If a machine
           turns off for another reason, they count until Nomad notices.
@@ -65,7 +64,8 @@ internal static class HistoryCheckDocs
     public static readonly EndpointDoc BelowAtMost = Check(
         "Check for how long a job was below its count",
         "The check fails if a group was below its count for longer than `time` in total. The error lists the longest periods, their "
-            + $"causes, and the reason why no node had capacity for a replacement.\n\n{GroupRules}",
+            + $"causes, and the reason why no node had capacity for a replacement.\n\n{GroupRules}\n"
+            + "* For batch and system jobs, allocations that wait for a node do not count as missing.",
         "Expected web.g to be below its count for at most 1m0s, but it was for 2m0.5s. The longest times:",
         [ParameterDoc.Text("time", "The longest time that is allowed for each group, in total. Required.", "1m").Prefilled(), .. Groups]);
 
