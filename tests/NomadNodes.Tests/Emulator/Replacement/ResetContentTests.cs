@@ -52,7 +52,7 @@ public sealed class ResetContentTests : ServerTest
     [InlineData("""{"Document": "{"}""", "Document ")]
     [InlineData("""{"Document": "{\"Nods\": []}"}""", "Nods: is not a known field.")]
     [InlineData("""{"Document": {}}""", "Document: has the wrong type")]
-    [InlineData("""{"Acl": true, "BootstrapSecret": "root"}""", "BootstrapSecret: is not a UUID in lower case.")]
+    [InlineData("""{"Acl": true, "BootstrapSecret": "root"}""", "BootstrapSecret: is not a valid UUID.")]
     [InlineData($$"""{"BootstrapSecret": "{{Secret}}"}""", "BootstrapSecret: needs ACLs.")]
     public async Task WrongField_ChangesNothing(string body, string error)
     {
