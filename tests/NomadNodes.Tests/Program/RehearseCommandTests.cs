@@ -155,11 +155,11 @@ public sealed class RehearseCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("system", true)]
-    [InlineData("service", false)]
-    public async Task Json_SaysWhetherAGroupStaysBelow(string type, bool expected)
+    [InlineData("a", "system", true)]
+    [InlineData("ab", "service", false)]
+    public async Task Json_SaysWhetherAGroupStaysBelow(string nodes, string type, bool expected)
     {
-        var (_, output) = await RehearseAsync(new RehearsalSeed("ab").Job("work", "a", type: type).Json, "--runs", "1", "--json");
+        var (_, output) = await RehearseAsync(new RehearsalSeed(nodes).Job("work", "a", type: type).Json, "--runs", "1", "--json");
 
         Assert.Equal(expected, JsonNode.Parse(output)!["Jobs"]![0]!["StaysBelow"]!.GetValue<bool>());
     }
