@@ -107,7 +107,7 @@ internal static class AclTokenDocs
     public static readonly EndpointDoc Self = new("Read the caller's token")
     {
         Description = "Without a token, or if ACLs are disabled, the response is a placeholder token. Unlike on a real server, all "
-            + "malformed signed tokens get the same error message.",
+            + "malformed signed tokens get the same error message. The request never waits, whatever its index is.",
         Responses =
         [
             ResponseDoc.Read("The token, with its secret.", Token),

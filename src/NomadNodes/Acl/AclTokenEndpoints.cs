@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Authentication;
 using NomadNodes.Errors;
@@ -20,7 +21,7 @@ internal static class AclTokenEndpoints
         group.MapGet("/acl/tokens", ListAsync).Describe(() => AclTokenDocs.List);
         group.MapMethods("/acl/token", PutOrPost, (WriteRequest request, AclTokenWriteService writes) => UpsertAsync(request, null, writes))
             .Describe(() => AclTokenDocs.Create);
-        group.MapGet("/acl/token/self", FindSelfAsync).Describe(() => AclTokenDocs.Self);
+        group.MapGet("/acl/token/self", FindSelf).Describe(() => AclTokenDocs.Self);
         group.MapMethods("/acl/token/onetime", PutOrPost, CreateOneTimeAsync).Describe(() => AclTokenDocs.CreateOneTime);
         group.MapMethods("/acl/token/onetime/exchange", PutOrPost, ExchangeAsync).Describe(() => AclTokenDocs.Exchange);
         group.MapGet("/acl/token/{id}", FindAsync).Describe(() => AclTokenDocs.Find);
@@ -44,10 +45,10 @@ internal static class AclTokenEndpoints
         return Written(await bootstrap.RunAsync(secret));
     }
 
-    /// <summary>Nomad: a body without a Content-Length is not read.</summary>
+    /// <summary>Nomad: the body is optional, but one that comes in chunks must not be empty.</summary>
     private static async ValueTask<Outcome<string>> ReadSecretAsync(WriteRequest request)
     {
-        if (request.Context.Request.ContentLength is null or 0)
+        if (request.Context.Features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false })
         {
             return "";
         }
@@ -68,10 +69,8 @@ internal static class AclTokenEndpoints
     }
 
     /// <summary>Nomad: this endpoint works even if ACLs are disabled.</summary>
-    private static async Task<Response> FindSelfAsync(ReadRequest request, AclTokenReadService tokens) =>
-        request.Identify(out var caller, out var error)
-            ? Found(await tokens.FindSelfAsync(caller, request.Options, request.Aborted))
-            : error;
+    private static Response FindSelf(ReadRequest request, AclTokenReadService tokens) =>
+        request.Identify(out var caller, out var error) ? Found(tokens.FindSelf(caller)) : error;
 
     private static async Task<Response> FindAsync(string id, UncheckedReadRequest request, AclTokenReadService tokens)
     {

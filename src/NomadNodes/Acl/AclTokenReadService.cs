@@ -49,17 +49,19 @@ internal sealed class AclTokenReadService(StateStore store, BlockingQuery blocki
         return await RunAsync(state => Find(state, key), static found => found.Index, options, aborted);
     }
 
-    /// <summary>Finds the caller's token. Nomad: the placeholder tokens are not stored and have the index 0.</summary>
-    public ValueTask<RowResult> FindSelfAsync(Caller caller, ReadOptions options, CancellationToken aborted)
+    /// <summary>
+    /// Finds the caller's token. Nomad: this read never blocks, and the placeholder tokens are not stored and have the index 0.
+    /// </summary>
+    public RowResult FindSelf(Caller caller)
     {
         if (caller.Token is not { } token)
         {
-            return new(new RowResult(0, null));
+            return new RowResult(0, null);
         }
 
         return UuidKey.IsCanonical(token.AccessorID)
-            ? RunAsync(state => Find(state, UuidKey.Of(token.AccessorID)), static found => found.Index, options, aborted)
-            : new(new RowResult(0, WireBytes.Of(token)));
+            ? Find(store.Current.Acl, UuidKey.Of(token.AccessorID))
+            : new RowResult(0, WireBytes.Of(token));
     }
 
     private static RowResult Find(AclState state, UuidKey? key) => key is { } known && state.Tokens.Find(known) is { Record: var token }

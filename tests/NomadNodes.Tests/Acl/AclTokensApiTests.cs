@@ -17,6 +17,28 @@ public sealed class AclTokensApiTests : IAsyncLifetime
 
     public Task DisposeAsync() => _server.DisposeAsync();
 
+    [Fact]
+    public async Task Self_DoesNotWait()
+    {
+        var token = await _server.SendOkAsync("GET", "/v1/acl/token/self?index=1000000&wait=5m");
+
+        Assert.Equal(AclServer.Boss, token.GetProperty("SecretID").GetString());
+    }
+
+    [Theory]
+    [InlineData("", "failed to decode request body: EOF")]
+    [InlineData("""{"BootstrapSecret": "word"}""", "invalid acl token")]
+    public async Task Bootstrap_RejectsAWrongBody_ThatComesInChunks(string body, string error)
+    {
+        await _server.SendOkAsync("POST", "/_emulator/reset");
+        using var request = new HttpRequestMessage(HttpMethod.Post, "/v1/acl/bootstrap") { Content = new StringContent(body) };
+        request.Headers.TransferEncodingChunked = true;
+
+        using var response = await _server.Client.SendAsync(request);
+
+        Assert.Equal((HttpStatusCode.BadRequest, error), (response.StatusCode, await response.Content.ReadAsStringAsync()));
+    }
+
     [Theory]
     [InlineData(FirstAccessor, SecondAccessor)]
     [InlineData(SecondAccessor, FirstAccessor)]
