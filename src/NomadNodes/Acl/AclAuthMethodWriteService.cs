@@ -66,7 +66,7 @@ internal sealed class AclAuthMethodWriteService(StateStore store)
 
     // The hash does not cover the client assertion.
     private static bool IsSame(ACLAuthMethod known, ACLAuthMethod sent) =>
-        ACLHash.IsSame(known.Hash, sent.Hash) && Equals(known.Config?.OIDCClientAssertion, sent.Config?.OIDCClientAssertion);
+        ACLHash.IsSame(ACLHash.Of(known), sent.Hash) && Equals(known.Config?.OIDCClientAssertion, sent.Config?.OIDCClientAssertion);
 
     private static ACLAuthMethod? OtherDefault(WriteTransaction write, string name)
     {

@@ -16,7 +16,7 @@ internal sealed class AclBindingRuleWriteService(StateStore store, Func<Guid> ne
     public Task<Outcome<AclUpsert>> UpsertAsync(ACLBindingRule sent) => store.WriteAsync<Outcome<AclUpsert>>(write =>
     {
         var known = sent.ID.Length > 0 ? write.Acl.BindingRules.Find(new TextKey(sent.ID)) : null;
-        if (Check(write, sent, known) is { } error)
+        if (CheckSent(write, sent, known) is { } error)
         {
             return error;
         }
@@ -31,7 +31,7 @@ internal sealed class AclBindingRuleWriteService(StateStore store, Func<Guid> ne
             ModifyIndex = index,
         };
         rule = rule with { Hash = ACLHash.Of(rule) };
-        if (known is not null && ACLHash.IsSame(known.Hash, rule.Hash))
+        if (known is not null && ACLHash.IsSame(ACLHash.Of(known), rule.Hash))
         {
             return new AclUpsert(known, index);
         }
@@ -79,7 +79,7 @@ internal sealed class AclBindingRuleWriteService(StateStore store, Func<Guid> ne
         }
     }
 
-    private static ApiError? Check(WriteTransaction write, ACLBindingRule sent, ACLBindingRule? known)
+    private static ApiError? CheckSent(WriteTransaction write, ACLBindingRule sent, ACLBindingRule? known)
     {
         var errors = ErrorsOf(sent).ToList();
 

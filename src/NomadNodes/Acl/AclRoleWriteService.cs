@@ -24,7 +24,7 @@ internal sealed class AclRoleWriteService(StateStore store, Func<Guid> newId)
             CreateIndex = known?.CreateIndex ?? index,
             ModifyIndex = index,
         };
-        if (known is not null && ACLHash.IsSame(known.Hash, role.Hash))
+        if (known is not null && ACLHash.IsSame(ACLHash.Of(known), role.Hash))
         {
             return new AclUpsert(known, index);
         }

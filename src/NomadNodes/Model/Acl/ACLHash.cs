@@ -50,7 +50,7 @@ internal static class ACLHash
         return Of(text);
     }
 
-    /// <summary>Gets whether a write leaves an object as it is.</summary>
+    /// <summary>Gets whether a write leaves an object as it is. Compute both hashes, because an imported one can be outdated.</summary>
     internal static bool IsSame(byte[]? known, byte[]? sent) => known.AsSpan().SequenceEqual(sent);
 
     /// <summary>Nomad: single values come first, then the leeways, the lists and the maps.</summary>
