@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using NomadNodes.Authentication;
+using NomadNodes.Errors;
 using NomadNodes.Model;
 
 namespace NomadNodes.Acl;
@@ -11,38 +12,13 @@ internal static partial class AclPolicyRules
     // The length in bytes of UTF-8.
     private const int LongestDescription = 256;
 
-    /// <param name="policy">The policy.</param>
-    /// <param name="isFromClient">Whether a client writes it. The paths of variables are not validated in seeds and exports.</param>
-    public static IReadOnlyList<string> Validate(ACLPolicy policy, bool isFromClient = false)
-    {
-        var errors = new List<string>();
-        if (!IsValidName(policy.Name))
-        {
-            errors.Add($"invalid name '{policy.Name}'");
-        }
+    /// <summary>Returns null if a client may write the policy.</summary>
+    public static ApiError? CheckSent(ACLPolicy policy) =>
+        Validate(policy, PolicyRules.CheckSent(policy.Rules)) is { Count: > 0 } errors ? AclErrors.Invalid("policy", errors) : null;
 
-        if (PolicyRules.TryParse(policy.Rules, out var document, out var error) && isFromClient)
-        {
-            error = PolicyValidation.ValidateVariablePaths(document);
-        }
-
-        if (error is not null)
-        {
-            errors.Add("failed to parse rules: " + error);
-        }
-
-        if (IsLong(policy.Description))
-        {
-            errors.Add($"description longer than {LongestDescription}");
-        }
-
-        if (policy.JobACL is { } job)
-        {
-            errors.AddRange(Validate(job));
-        }
-
-        return errors;
-    }
+    /// <summary>Validates a policy of a seed or an export.</summary>
+    public static IReadOnlyList<string> Validate(ACLPolicy policy) =>
+        Validate(policy, PolicyRules.TryParse(policy.Rules, out _, out var error) ? null : error);
 
     public static IReadOnlyList<string> Validate(ACLRole role)
     {
@@ -60,6 +36,32 @@ internal static partial class AclPolicyRules
         if (role.Policies is not { Count: > 0 })
         {
             errors.Add("at least one policy should be specified");
+        }
+
+        return errors;
+    }
+
+    private static List<string> Validate(ACLPolicy policy, string? errorOfRules)
+    {
+        var errors = new List<string>();
+        if (!IsValidName(policy.Name))
+        {
+            errors.Add($"invalid name '{policy.Name}'");
+        }
+
+        if (errorOfRules is not null)
+        {
+            errors.Add("failed to parse rules: " + errorOfRules);
+        }
+
+        if (IsLong(policy.Description))
+        {
+            errors.Add($"description longer than {LongestDescription}");
+        }
+
+        if (policy.JobACL is { } job)
+        {
+            errors.AddRange(Validate(job));
         }
 
         return errors;

@@ -1,4 +1,3 @@
-using NomadNodes.Authentication;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.State;
@@ -11,10 +10,9 @@ internal sealed class AclPolicyWriteService(StateStore store)
     public async Task<Outcome<ulong>> UpsertAsync(ACLPolicy sent)
     {
         // The validation does not depend on the state and can take long, so it does not run inside the write.
-        var errors = AclPolicyRules.Validate(sent, isFromClient: true);
-        if (errors.Count > 0)
+        if (AclPolicyRules.CheckSent(sent) is { } error)
         {
-            return AclErrors.Invalid("policy", errors);
+            return error;
         }
 
         return await store.WriteAsync(write =>

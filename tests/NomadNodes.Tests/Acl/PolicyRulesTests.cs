@@ -76,6 +76,30 @@ public sealed class PolicyRulesTests
     }
 
     [Theory]
+    [InlineData("""{"namespace": {"default": [{"policy": "read"}]}}""", "Invalid namespace name: &acl.NamespacePolicy{Name:\"\", ")]
+    [InlineData("""{"namespace": [{"default": [{"policy": "read"}]}]}""", "Invalid namespace name: ")]
+    [InlineData("""namespace = { "default" = { policy = "read" } }""", "Invalid namespace name: ")]
+    [InlineData("""node_pool { gpu { policy = "read" } }""", "Invalid node pool name ''")]
+    [InlineData("""host_volume { data { policy = "read" } }""", "Invalid host volume name: ")]
+    [InlineData(
+        """namespace "default" { variables { path { "a/*" { capabilities = ["read"] } } } }""",
+        "Invalid missing variable path in namespace default")]
+    public void LabelInsideItsBlock_IsAnError_OnlyIfAClientSendsIt(string text, string error)
+    {
+        Assert.StartsWith(error, PolicyRules.CheckSent(text), StringComparison.Ordinal);
+        Assert.True(PolicyRules.TryParse(text, out _, out _));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("""{"namespace": {"default": {"policy": "read"}}}""")]
+    [InlineData("""{"namespace": [{"default": {"policy": "read"}}]}""")]
+    [InlineData("""{"node": [{"policy": "read"}]}""")]
+    [InlineData("""{"namespace": {"default": {"policy": "read", "variables": {"path": {"a/*": [{"capabilities": ["read"]}]}}}}}""")]
+    [InlineData("""namespace "default" { variables "path" { "a/*" { capabilities = ["read"] } } }""")]
+    public void CheckSent_AcceptsTheFormsThatNomadAccepts(string text) => Assert.Null(PolicyRules.CheckSent(text));
+
+    [Theory]
     [InlineData("", "")]
     [InlineData("node { policy = \"read\" }", "\"Node\":{\"Policy\":\"read\"}")]
     [InlineData("NODE { Policy = \"read\" }", "\"Node\":{\"Policy\":\"read\"}")]

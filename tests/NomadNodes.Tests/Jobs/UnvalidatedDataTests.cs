@@ -29,10 +29,11 @@ public sealed class UnvalidatedDataTests
           "ACL": {
             "Policies": [
               {"Name": "slash", "Rules": "namespace \"*\" { variables { path \"/a\" {} path \"app\" { capabilities = [\"read\"] } } }"},
-              {"Name": "empty", "Rules": "namespace \"default\" { policy = \"read\" variables {} }"}],
+              {"Name": "empty", "Rules": "namespace \"default\" { policy = \"read\" variables {} }"},
+              {"Name": "inner", "Rules": "node_pool { default { policy = \"read\" } }"}],
             "Tokens": [
               {"Type": "management", "SecretID": "{{Management}}"},
-              {"Type": "client", "Policies": ["slash", "empty"], "SecretID": "{{Reader}}"}]
+              {"Type": "client", "Policies": ["slash", "empty", "inner"], "SecretID": "{{Reader}}"}]
           }
         }
         """;
@@ -61,6 +62,7 @@ public sealed class UnvalidatedDataTests
         }
 
         Assert.Equal(HttpStatusCode.OK, await ReadAsync(server, "/v1/job/web", Reader));
+        Assert.Equal(HttpStatusCode.OK, await ReadAsync(server, "/v1/node/pool/default", Reader));
         Assert.Equal(HttpStatusCode.OK, await ReadAsync(server, "/v1/var/app", Reader));
         Assert.Equal(HttpStatusCode.Forbidden, await ReadAsync(server, "/v1/var/nomad/job-templates/a/b", Reader));
         Assert.Equal(HttpStatusCode.OK, await ReadAsync(server, "/v1/var/nomad/job-templates/a/b", Management));

@@ -7,7 +7,9 @@ namespace NomadNodes.Authentication;
 /// Decodes the blocks of a policy like HCL's own decoder: names are not case-sensitive, unknown members of a block are ignored, and a
 /// repeated member is added to the first one.
 /// </summary>
-internal sealed class PolicyDecoder(string text)
+/// <param name="text">The policy.</param>
+/// <param name="dropsInnerLabels">Whether a label inside the braces is lost, as in <c>node_pool { gpu { … } }</c> for Nomad.</param>
+internal sealed class PolicyDecoder(string text, bool dropsInnerLabels)
 {
     /// <summary>Gets the error for the first value with a wrong type, with its position, or null.</summary>
     public string? Error { get; private set; }
@@ -70,7 +72,7 @@ internal sealed class PolicyDecoder(string text)
 
         foreach (var item in items.Where(item => item.Keys.Count == 0))
         {
-            foreach (var element in ElementsOf(name, item.Value))
+            foreach (var element in ElementsOf(name, item.Value, dropsInnerLabels))
             {
                 document.Add(kind, DecodeItem(kind, name + "[0]", element));
             }
@@ -78,12 +80,12 @@ internal sealed class PolicyDecoder(string text)
     }
 
     /// <summary>Gets the elements of an unlabelled block or an assignment: labelled items, or one item without a label.</summary>
-    private IEnumerable<HclItem> ElementsOf(string name, HclNode value)
+    private IEnumerable<HclItem> ElementsOf(string name, HclNode value, bool dropsLabels)
     {
         switch (value)
         {
             case HclObject { Items: [_, ..] inner } when inner.All(item => item.Value is HclObject):
-                return inner;
+                return dropsLabels ? inner.Select(item => new HclItem([], item.Value)) : inner;
             case HclObject:
                 return [new HclItem([], value)];
             case HclList { Items: [HclObject first, ..] }:
@@ -162,12 +164,15 @@ internal sealed class PolicyDecoder(string text)
         }
 
         var paths = new List<VariablePath>();
-        // If a label comes before the braces, there is one level of items less.
-        var items = blocks.SelectMany(block => block.Keys.Count > 0 ? [block] : block.Value is HclObject inner ? inner.Items : []).ToList();
-        foreach (var path in HclItems.Named(items, "path"))
+        foreach (var block in blocks)
         {
-            var labelled = path.Keys.Count > 0 ? [path] : ElementsOf(name + ".path", path.Value);
-            paths.AddRange(labelled.Select(one => DecodePath(one, name + ".path[0]")));
+            // If a label comes before the braces, there is one level of items less. Nomad: the labels inside them then count.
+            var hasLabel = block.Keys.Count > 0;
+            foreach (var path in HclItems.Named(hasLabel ? [block] : block.Value is HclObject inner ? inner.Items : [], "path"))
+            {
+                var labelled = path.Keys.Count > 0 ? [path] : ElementsOf(name + ".path", path.Value, dropsInnerLabels && !hasLabel);
+                paths.AddRange(labelled.Select(one => DecodePath(one, name + ".path[0]")));
+            }
         }
 
         return paths;

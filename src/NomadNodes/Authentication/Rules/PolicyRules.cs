@@ -12,30 +12,38 @@ internal static class PolicyRules
     /// <param name="error">Nomad's error text after <c>failed to parse rules: </c>.</param>
     public static bool TryParse(string text, [NotNullWhen(true)] out PolicyDocument? document, [NotNullWhen(false)] out string? error)
     {
-        document = text.Length == 0 ? new PolicyDocument("") : null;
-        error = document is null ? Read(text, out document) : null;
-        if (error is not null)
-        {
-            document = null;
-        }
-
-        return document is not null;
+        error = Read(text, dropsInnerLabels: false, out var read);
+        document = error is null ? read : null;
+        return error is null;
     }
 
-    private static string? Read(string text, out PolicyDocument? document)
+    /// <summary>
+    /// Returns the error for a text that a client may not write, or null. Unlike it, a stored or seeded text can have a label inside the
+    /// braces of its block, and any paths of variables.
+    /// </summary>
+    public static string? CheckSent(string text) =>
+        Read(text, dropsInnerLabels: true, out var document) ?? PolicyValidation.ValidateVariablePaths(document);
+
+    private static string? Read(string text, bool dropsInnerLabels, out PolicyDocument document)
     {
-        document = null;
+        document = new PolicyDocument(text);
+        if (text.Length == 0)
+        {
+            return null;
+        }
+
         if (!HclParser.TryParse(text, out var root, out var error))
         {
             return "Failed to parse ACL Policy: " + error;
         }
 
-        var decoder = new PolicyDecoder(text);
+        var decoder = new PolicyDecoder(text, dropsInnerLabels);
         document = decoder.Decode(root);
         if (decoder.Error is not null)
         {
             return "Failed to parse ACL Policy: " + decoder.Error;
         }
+
         // Nomad: if the text contains no effective rule, the error contains the whole text.
         if (document.IsEmpty)
         {
