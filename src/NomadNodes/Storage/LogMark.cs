@@ -67,8 +67,8 @@ internal sealed partial class LogMark(SqliteConnection connection, string file, 
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{File} was not closed by the server that used it, and its log {Log} is {State}. Without it, the newest writes are lost. "
-            + "Copy all files of the data directory")]
+        Message = "{File} was not closed by the server that used it, and its log {Log} is {State}. "
+            + "Without it, the newest writes can be lost. Copy all files of the data directory")]
     private static partial void LogMissingLog(ILogger logger, string file, string log, string state);
 
     [LoggerMessage(

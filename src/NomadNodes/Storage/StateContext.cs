@@ -2,6 +2,7 @@ using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Design;
+using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.Logging;
 using SQLitePCL;
 
@@ -58,7 +59,8 @@ internal sealed class StateContext(SqliteConnection connection) : DbContext
         .UseSqlite(connection)
         .UseQueryTrackingBehavior(QueryTrackingBehavior.NoTracking)
         // A test compares the model with the migrations. EF Core would do that before each migration.
-        .ConfigureWarnings(warnings => warnings.Ignore(PendingModelChanges));
+        // It also throws if the whole process has more than twenty service providers, which a user's tests can cause.
+        .ConfigureWarnings(warnings => warnings.Ignore(PendingModelChanges, CoreEventId.ManyServiceProvidersCreatedWarning));
 
     protected override void OnModelCreating(ModelBuilder model)
     {

@@ -7,7 +7,8 @@ namespace NomadNodes.Storage;
 /// <summary>Creates the exceptions of the storage, with messages for the operator of the server.</summary>
 internal static class StorageFailures
 {
-    // SQLitePCLRaw has no constants for SQLITE_IOERR_SHMLOCK and SQLITE_IOERR_SHMMAP.
+    // SQLitePCLRaw has no constants for SQLITE_IOERR_SHMSIZE, SQLITE_IOERR_SHMLOCK and SQLITE_IOERR_SHMMAP.
+    private const int SharedMemoryCannotGrow = raw.SQLITE_IOERR | (19 << 8);
     private const int SharedMemoryLockFailed = raw.SQLITE_IOERR | (20 << 8);
     private const int SharedMemoryMapFailed = raw.SQLITE_IOERR | (21 << 8);
 
@@ -136,7 +137,9 @@ internal static class StorageFailures
                 cause);
         }
 
-        return cause.SqliteErrorCode switch
+        // The shared memory is a file beside the database, so it cannot grow on a full disk.
+        var code = cause.SqliteExtendedErrorCode == SharedMemoryCannotGrow ? raw.SQLITE_FULL : cause.SqliteErrorCode;
+        return code switch
         {
             raw.SQLITE_FULL => new(
                 $"The disk that holds '{file}' is full. Make room: the next write is tried afresh; nothing of this one was stored.", cause),

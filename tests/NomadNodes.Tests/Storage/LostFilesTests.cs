@@ -184,7 +184,10 @@ public sealed class LostFilesTests : IDisposable
             File.Copy(_directory.Database + "-wal", whole.Database + "-wal");
         }
 
-        Assert.Contains($"{copy.Database}-wal is missing", Assert.Single(copy.WarningsOfStart()), StringComparison.Ordinal);
+        Assert.Contains(
+            $"{copy.Database}-wal is missing. Without it, the newest writes can be lost",
+            Assert.Single(copy.WarningsOfStart()),
+            StringComparison.Ordinal);
         Assert.Empty(whole.WarningsOfStart());
         Assert.Empty(_directory.WarningsOfStart());
         // Closed in good order since then.

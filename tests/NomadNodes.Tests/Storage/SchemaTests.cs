@@ -1,5 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
 using NomadNodes.Tests.Support;
@@ -13,6 +15,17 @@ public sealed class SchemaTests : IDisposable
         + "WHERE t.type = 'table' AND t.name NOT GLOB '__EF*' ORDER BY t.name, c.name";
 
     private readonly StorageDirectory _directory = new();
+
+    /// <summary>EF Core checks their number only for the first context of a process, so this test cannot cause the error itself.</summary>
+    [Fact]
+    public void Context_AllowsManyServiceProvidersInTheProcess()
+    {
+        using var context = new StateContext.DesignTimeFactory().CreateDbContext([]);
+
+        var warnings = context.GetService<IDbContextOptions>().FindExtension<CoreOptionsExtension>()!.WarningsConfiguration;
+
+        Assert.Equal(WarningBehavior.Ignore, warnings.GetBehavior(CoreEventId.ManyServiceProvidersCreatedWarning));
+    }
 
     [Fact]
     public void Model_HasNoChange_WithoutAMigration()

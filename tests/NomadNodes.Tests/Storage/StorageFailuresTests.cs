@@ -32,6 +32,12 @@ public sealed class StorageFailuresTests
         StringComparison.Ordinal);
 
     [Fact]
+    public void SharedMemoryThatCannotGrow_IsAFullDisk() => Assert.StartsWith(
+        "The disk that holds '/data/x.db' is full",
+        StorageFailures.Sqlite("/data/x.db", new SqliteException("disk I/O error", 10, 4874)).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
     public void ReadOnlyDisk_IsNotTakenForAFullOne() => Assert.Equal(
         "The data directory '/data' cannot be written: Read-only file system : '/data/lock'. "
             + $"Set Data:Directory to a place that {ServerUser.Text} may write to; nothing was changed.",
