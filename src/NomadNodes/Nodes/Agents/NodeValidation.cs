@@ -72,6 +72,8 @@ internal sealed class StoredNodeValidator : AbstractValidator<Node>
             .WithMessage($"Events: a node can have at most {NodeEvents.Max} events.");
     }
 
+    // NotEmpty would also reject a name of blanks, with which a node can register.
     private void RequireText(Expression<Func<Node, string>> member, string name) =>
-        RuleFor(member).NotEmpty().WithMessage($"{name}: is missing. A document with an Index must be a complete exported state.");
+        RuleFor(member).Must(text => !string.IsNullOrEmpty(text))
+            .WithMessage($"{name}: is missing. A document with an Index must be a complete exported state.");
 }

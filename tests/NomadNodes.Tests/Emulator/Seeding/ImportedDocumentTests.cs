@@ -34,6 +34,16 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Export_CanBeImported_IfNamesAreBlank()
+    {
+        await _source.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{TestServer.NodeId}}", "Name": " ", "Datacenter": " "}""");
+
+        await ImportAsync((await _source.SendOkAsync("GET", "/_emulator/state?secrets=true")).GetRawText());
+
+        Assert.Equal("""{"Name":" ","Datacenter":" "}""", Picked(await _server.ReadNodeAsync(), "Name", "Datacenter"));
+    }
+
+    [Fact]
     public async Task Nodes_KeepDrainAndEvents()
     {
         await _source.RegisterAsync(more: """, "Status": "ready" """);
