@@ -25,6 +25,7 @@ internal static class SearchDocs
     public static readonly EndpointDoc Fuzzy = new("Search for parts of names")
     {
         Description = "Letter case is ignored. The search compares the first 20 objects of each type. "
+            + "A type is truncated only if its 20th object matches and another one follows. "
             + "Jobs are also found by their groups, tasks, services, images, commands and classes. "
             + "Matches near the beginning of a short name come first. Objects without a name are found by the beginning of their ID.",
         Parameters = [CommonDocs.Namespaces],

@@ -42,7 +42,7 @@ internal static class SearchForms
         w.EndObject();
         w.Name("Truncations"u8);
         w.BeginObject();
-        foreach (var found in response.Found.Where(found => !found.IsPart))
+        foreach (var found in response.Found.Where(found => !found.IsPart || found.IsTruncated))
         {
             w.Member(Encoding.UTF8.GetBytes(found.Context), found.IsTruncated);
         }

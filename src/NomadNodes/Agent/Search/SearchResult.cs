@@ -11,7 +11,7 @@ internal sealed record SearchResult(ulong Index, IReadOnlyList<SearchMatches> Fo
 /// <param name="IsTruncated">Whether there can be more objects.</param>
 /// <param name="IsShown">Whether the response contains an entry for the context even if there are no objects.</param>
 /// <param name="IsPart">
-/// Nomad: parts of jobs are not a separate context, and the response does not state whether there are more.
+/// Nomad: parts of jobs are not a separate context, and they are among the truncations only if there are more.
 /// </param>
 internal sealed record SearchMatches(
     string Context, IReadOnlyList<SearchItem>? Items, bool IsTruncated, bool IsShown = true, bool IsPart = false);

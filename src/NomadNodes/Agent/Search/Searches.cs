@@ -98,19 +98,31 @@ internal sealed class Searches(StateStore store)
         }
 
         var lower = text.ToLowerInvariant();
+        var examined = context.Items(scope, "").Take(MaxExamined + 1).ToList();
         var parts = context.Parts?.Invoke(scope, MaxExamined) ?? [];
+
+        // Nomad: a search is truncated only if the last object that it examines matches, and another one follows.
+        SearchItem? last = examined.Count > MaxExamined ? examined[MaxExamined - 1] : null;
         return
         [
-            Best(context.Name, context.Items(scope, "").Take(MaxExamined), lower, isPart: false),
-            .. parts.GroupBy(part => part.Kind, part => part.Item).Select(kind => Best(kind.Key, kind, lower, isPart: true)),
+            Best(context.Name, examined.Take(MaxExamined), lower, isPart: false) with { IsTruncated = last is { } one && Matches(one) },
+            .. parts.GroupBy(part => part.Kind, part => part.Item).Select(kind =>
+                Best(kind.Key, kind, lower, isPart: true) with { IsTruncated = kind.Any(part => IsOfLast(part) && Matches(part)) }),
         ];
+
+        bool Matches(SearchItem item) => PositionOf(lower, item) >= 0;
+
+        bool IsOfLast(SearchItem part) => last?.Scope is { } job && part.Scope.AsSpan().StartsWith(job);
     }
+
+    private static int PositionOf(string lowerText, SearchItem item) =>
+        item.Name.ToLowerInvariant().IndexOf(lowerText, StringComparison.Ordinal);
 
     /// <summary>Nomad: objects whose name contains the text earlier come first, and then those with shorter names.</summary>
     private static SearchMatches Best(string kind, IEnumerable<SearchItem> items, string text, bool isPart)
     {
         var matches = items
-            .Select(item => (Item: item, At: item.Name.ToLowerInvariant().IndexOf(text, StringComparison.Ordinal)))
+            .Select(item => (Item: item, At: PositionOf(text, item)))
             .Where(match => match.At >= 0)
             .OrderBy(match => match.At).ThenBy(match => match.Item.Name.Length).ThenBy(match => match.Item.Name, Utf8Order.Instance)
             .Take(MaxShown).Select(match => match.Item).ToList();

@@ -149,6 +149,27 @@ public sealed class SearchesTests : IDisposable
         Assert.Equal(AclErrors.PermissionDenied, _searches.Fuzzy("web", "jobs", "default", permissions).Error);
     }
 
+    [Theory]
+    [InlineData(21, "web", "jobs")]
+    [InlineData(21, "web19", "jobs")]
+    [InlineData(21, "web0", "")]
+    [InlineData(21, "web20", "")]
+    [InlineData(20, "web", "")]
+    [InlineData(21, "group", "groups")]
+    [InlineData(21, "group0", "")]
+    [InlineData(21, "19", "jobs groups")]
+    public async Task Fuzzy_IsTruncated_IfTheTwentiethMatchesAndAnotherFollows(int count, string text, string truncated)
+    {
+        for (var i = 0; i < count; i++)
+        {
+            await PutJobAsync($$"""{"ID":"j{{i:00}}","Name":"web{{i:00}}","TaskGroups":[{"Name":"group{{i:00}}"}]}""");
+        }
+
+        var found = Found(_searches.Fuzzy(text, "jobs", "default", Permissions.Management)).Found;
+
+        Assert.Equal(truncated, string.Join(' ', found.Where(one => one.IsTruncated).Select(one => one.Context)));
+    }
+
     [Fact]
     public async Task Fuzzy_LooksAtTheFirstTwentyJobs()
     {
