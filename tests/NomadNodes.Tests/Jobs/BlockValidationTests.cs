@@ -207,7 +207,7 @@ public sealed class BlockValidationTests
     private static string ErrorsOf(string group, string task = "", string type = "service")
     {
         var job = JobAdmission.Admit(SentJobs.Canonical(SentJobs.OfGroup(group, $"\"Type\": \"{type}\"", task)), ApiVersion.Default);
-        var innermost = MultiError.Text(JobValidation.Validate(job, SentJobs.AllFeatures)).Split('\n')
+        var innermost = MultiError.Text(SentJobs.Validate(job)).Split('\n')
             .Where(line => line.StartsWith("\t* ", StringComparison.Ordinal) && !line.EndsWith("occurred:", StringComparison.Ordinal));
         return string.Join('|', innermost.Select(line => line.Trim('\t', '*', ' ')));
     }

@@ -12,6 +12,11 @@ public sealed class JobAdmissionTests
         + ",\"Services\":[{\"Name\":\"api\",\"PortLabel\":\"9001\",\"Connect\":{\"SidecarService\":{},"
         + "\"SidecarTask\":{\"Resources\":{\"MemoryMB\":64}}}}]";
 
+    private const string Native = """
+        "Services": [{"Name": "api", "PortLabel": "9001", "Connect": {"Native": true},
+          "Checks": [{"Type": "script", "Command": "check", "Interval": 10000000000, "Timeout": 2000000000}]}]
+        """;
+
     /// <summary>Members of the group, members of its task, and the constraints that they imply.</summary>
     public static TheoryData<string, string, string> Implied => new()
     {
@@ -60,7 +65,8 @@ public sealed class JobAdmissionTests
     }
 
     [Theory]
-    [InlineData("{}", 5_000_000_000)]
+    [InlineData("null", 5_000_000_000)]
+    [InlineData("{}", 0)]
     [InlineData("""{"ShutdownDelay": 0}""", 0)]
     [InlineData("""{"ShutdownDelay": 7}""", 7)]
     public void Admit_GivesAProxyItsConstraintsAndItsDelay(string sidecarTask, long delay)
@@ -71,6 +77,45 @@ public sealed class JobAdmissionTests
 
         Assert.Equal(delay, proxy.ShutdownDelay);
         Assert.Equal(["${attr.consul.version}", "${attr.consul.grpc}"], proxy.Constraints!.Select(one => one.LTarget));
+    }
+
+    /// <summary>The sizes are those of Nomad 1.11.3: MHz, MB, the number of logs, and their size.</summary>
+    [Theory]
+    [InlineData("null", "250 128 2 2")]
+    [InlineData("""{"Env": {"A": "b"}}""", "100 300 10 10")]
+    [InlineData("""{"Resources": {"CPU": 50}, "LogConfig": {"MaxFiles": 3}}""", "50 300 3 10")]
+    public void Admit_GivesAProxyTheSizesOfEnvoy_OnlyWithoutASidecarTask(string sidecarTask, string sizes)
+    {
+        foreach (var role in new[] { """ "SidecarService": {} """, """ "Gateway": {"Ingress": {}} """ })
+        {
+            var services = $$""" "Services": [{"Name": "api", "Connect": {"SidecarTask": {{sidecarTask}}, {{role}} } }]""";
+
+            var proxy = Admitted($"{Bridge},{services}").TaskGroups![0].Tasks![1];
+
+            Assert.Equal(
+                sizes, $"{proxy.Resources!.CPU} {proxy.Resources.MemoryMB} {proxy.LogConfig!.MaxFiles} {proxy.LogConfig.MaxFileSizeMB}");
+        }
+    }
+
+    [Theory]
+    [InlineData("Terminating", "bridge", "", "connect-terminating-gate", "own connect-terminating-gate")]
+    [InlineData("Terminating", "host", "", "connect-terminating-gate", "own connect-terminating-gate")]
+    [InlineData("Terminating", "bridge", "own", "own", "own")]
+    [InlineData("Mesh", "bridge", "own", "own", "own connect-mesh-gate-lan")]
+    [InlineData("Ingress", "bridge", "own", "own", "own")]
+    public void Admit_GivesAGatewayItsPort_Once(string type, string mode, string sentPort, string port, string ports)
+    {
+        var job = Admitted($$"""
+            "Networks": [{"Mode": "{{mode}}", "DynamicPorts": [{"Label": "own"}]}],
+            "Services": [{"Name": "gate", "PortLabel": "{{sentPort}}", "Connect": {"Gateway": {"{{type}}": {} } },
+              "Checks": [{"Type": "tcp", "Interval": 10000000000, "Timeout": 2000000000}]}]
+            """);
+
+        var group = job.TaskGroups![0];
+        Assert.Equal(port, group.Services![0].PortLabel);
+        Assert.Equal(ports, string.Join(' ', group.Networks![0].DynamicPorts!.Select(one => one.Label)));
+        Assert.Empty(SentJobs.Validate(job));
+        Assert.Equal(Written.Of(job), Written.Of(JobAdmission.Admit(SentJobs.Canonical(Written.Of(job)), ApiVersion.Default)));
     }
 
     [Theory]
@@ -112,12 +157,12 @@ public sealed class JobAdmissionTests
         var proxy = group.Tasks![1];
 
         Assert.Equal(("connect-proxy-api", "docker", "connect-proxy:api"), (proxy.Name, proxy.Driver, proxy.Kind));
-        Assert.Equal((250L, 64L), (proxy.Resources!.CPU, proxy.Resources.MemoryMB));
+        Assert.Equal((100L, 64L), (proxy.Resources!.CPU, proxy.Resources.MemoryMB));
         Assert.Equal(new TaskLifecycleConfig { Hook = "prestart", Sidecar = true }, proxy.Lifecycle);
         Assert.Equal(
             new Port { Label = "connect-proxy-api", To = -1, HostNetwork = "default" },
             Assert.Single(group.Networks![0].DynamicPorts!));
-        Assert.Empty(JobValidation.Validate(Admitted(Sidecar), SentJobs.AllFeatures));
+        Assert.Empty(SentJobs.Validate(Admitted(Sidecar)));
     }
 
     [Fact]
@@ -128,7 +173,7 @@ public sealed class JobAdmissionTests
             "\"LogConfig\":{\"MaxFiles\":1}");
 
         Assert.Equal(128, job.TaskGroups![0].Tasks![1].Resources!.MemoryMB);
-        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
+        Assert.Empty(SentJobs.Validate(job));
     }
 
     [Fact]
@@ -141,7 +186,7 @@ public sealed class JobAdmissionTests
             ApiVersion.Default);
 
         Assert.Equal("connect-mesh:in", Assert.Single(job.TaskGroups![0].Tasks!).Kind);
-        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
+        Assert.Empty(SentJobs.Validate(job));
         Assert.Equal(Written.Of(job), Written.Of(JobAdmission.Admit(SentJobs.Canonical(Written.Of(job)), ApiVersion.Default)));
     }
 
@@ -159,10 +204,19 @@ public sealed class JobAdmissionTests
     }
 
     [Fact]
-    public void Admit_MarksTheTask_ThatIsNativeToConnect() =>
-        Assert.Equal(
-            "connect-native:api",
-            Admitted("\"Services\":[{\"Name\":\"api\",\"Connect\":{\"Native\":true}}]").TaskGroups![0].Tasks![0].Kind);
+    public void Admit_GivesANativeServiceTheOnlyTask_AndMarksIt()
+    {
+        var job = Admitted($"{Bridge},{Native}");
+
+        var group = job.TaskGroups![0];
+        Assert.Equal("connect-native:api", group.Tasks![0].Kind);
+        Assert.Equal(("t", "t"), (group.Services![0].TaskName, group.Services[0].Checks![0].TaskName));
+        Assert.Empty(SentJobs.Validate(job));
+    }
+
+    [Fact]
+    public void Admit_GivesANativeServiceNoTask_WithoutANetwork() =>
+        Assert.Contains("must specify task parameter", Assert.Single(SentJobs.Validate(Admitted(Native))), StringComparison.Ordinal);
 
     [Fact]
     public void Admit_DropsMembers_ThatAreNoLongerUsed()

@@ -1,5 +1,6 @@
 using NomadNodes.Errors;
 using NomadNodes.Jobs;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Jobs;
@@ -120,7 +121,7 @@ public sealed class JobValidationTests
     {
         string[] expected = errors.Length == 0 ? [] : [task.Length == 0 ? InGroup(errors.Split('|')) : InTask(errors)];
 
-        Assert.Equal(expected, JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, task: task)), SentJobs.AllFeatures));
+        Assert.Equal(expected, SentJobs.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, task: task))));
     }
 
     [Fact]
@@ -130,20 +131,20 @@ public sealed class JobValidationTests
             SentJobs.OfTask(
                 "\"Vault\":{},\"Schedule\":{\"Cron\":{}},\"Resources\":{\"NUMA\":{\"Affinity\":\"require\"},\"MemoryMaxMB\":-1}"));
 
-        Assert.Empty(JobValidation.Validate(job, SentJobs.AllFeatures));
+        Assert.Empty(SentJobs.Validate(job));
         Assert.Equal(
             [
                 "Vault \"default\" not enabled but used in the job",
                 "task schedules requires Nomad Enterprise",
                 "numa scheduling requires Nomad Enterprise",
             ],
-            JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, HasVault: false, () => false)));
+            JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, HasVault: false, () => false), ApiVersion.Default));
     }
 
     [Theory]
     [MemberData(nameof(InvalidJobs))]
     public void Validate_SaysWhatIsWrong(string job, string expected) =>
-        Assert.Equal([expected], JobValidation.Validate(SentJobs.Canonical(job), SentJobs.AllFeatures));
+        Assert.Equal([expected], SentJobs.Validate(SentJobs.Canonical(job)));
 
     [Fact]
     public void Validate_ReportsAllAtOnce_InOrder()
@@ -162,7 +163,7 @@ public sealed class JobValidationTests
                     + "1 error occurred:\n\t* Missing task driver\n\n\n\n",
                 "job priority must be between [1, 100]",
             ],
-            JobValidation.Validate(job, SentJobs.AllFeatures));
+            SentJobs.Validate(job));
     }
 
     [Theory]
@@ -172,7 +173,7 @@ public sealed class JobValidationTests
     [InlineData("\"ReschedulePolicy\":{\"Attempts\":0,\"Unlimited\":false,\"Delay\":0}", "")]
     [InlineData("\"Count\":1", "\"Type\":\"sysbatch\",\"Periodic\":{\"Spec\":\"@daily\"},\"Priority\":100")]
     public void Validate_IsEmpty_IfTheJobIsInOrder(string group, string members) =>
-        Assert.Empty(JobValidation.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members)), SentJobs.AllFeatures));
+        Assert.Empty(SentJobs.Validate(SentJobs.Canonical(SentJobs.OfGroup(group, members))));
 
     [Fact]
     public void Validate_SaysThatATaskHasNoName_InBothPlaces()
@@ -181,7 +182,7 @@ public sealed class JobValidationTests
 
         Assert.Equal(
             [InGroup("Task 1 missing name", "Task  validation failed: 1 error occurred:\n\t* Missing task name\n\n")],
-            JobValidation.Validate(job, SentJobs.AllFeatures));
+            SentJobs.Validate(job));
     }
 
     private static string Job(string id, string members) =>

@@ -33,5 +33,7 @@ internal static class SentJobs
 
     public static JobTask CanonicalTask(string task, string group = "") => Canonical(OfTask(task, group)).TaskGroups![0].Tasks![0];
 
+    public static ValidationErrors Validate(Job job) => JobValidation.Validate(job, AllFeatures, ApiVersion.Default);
+
     private static string Further(string members) => members.Length == 0 ? "" : "," + members;
 }

@@ -3,8 +3,8 @@ using NomadNodes.Model;
 namespace NomadNodes.Jobs;
 
 /// <summary>
-/// Adds what Consul Connect needs: a service with a sidecar gets a proxy task and a port in its group, a gateway gets its task, and the
-/// task of a Connect-native service is marked.
+/// Adds what Consul Connect needs: a service with a sidecar gets a proxy task and a port in its group, a gateway gets its task and its
+/// port, and the task of a Connect-native service is marked if its group has a network.
 /// </summary>
 internal static class ConnectTasks
 {
@@ -41,9 +41,9 @@ internal static class ConnectTasks
             }
             else if (GatewayRole(service) is { } role)
             {
-                group = WithEnvoy(group, service, job, role);
+                group = WithGatewayPort(WithEnvoy(group, service, job, role), service, role);
             }
-            else if (service.Connect?.Member("Native") is true)
+            else if (service.Connect?.Member("Native") is true && group.Networks is [_, ..])
             {
                 group = WithNative(group, service);
             }
@@ -64,21 +64,24 @@ internal static class ConnectTasks
         }
 
         var sent = new JobTaskRequest();
-        if (service.Connect!.Map("SidecarTask") is { } own)
+        var own = service.Connect!.Map("SidecarTask");
+        if (own is not null)
         {
             // Values of another type are left out.
             _ = GoJson.Decode(WireBytes.Of(own), JobTaskRequest.Form, sent);
+        }
+        else
+        {
+            // Nomad: with any sidecar_task block, these values and the shutdown delay are those of an ordinary task.
+            sent.Resources = new() { CPU = EnvoyCpu, MemoryMB = EnvoyMemoryMB };
+            sent.LogConfig = new() { MaxFiles = EnvoyLogFiles, MaxFileSizeMB = EnvoyLogFileSizeMB };
         }
 
         sent.Name = sent.Name.Length > 0 ? sent.Name : $"connect-{role}-{service.Name}";
         sent.Kind = kind;
         AddEnvoyDefaults(sent, isSidecar: role == Proxy);
         var envoy = TaskCanonical.Of(sent, group.RestartPolicy!, new BlockOwner(job.ID, job.Name, job.Namespace, group.Name));
-        envoy = envoy with
-        {
-            Constraints = EnvoyConstraints,
-            ShutdownDelay = service.Connect.Map("SidecarTask")?.Member("ShutdownDelay") is null ? EnvoyShutdownDelay : envoy.ShutdownDelay,
-        };
+        envoy = envoy with { Constraints = EnvoyConstraints, ShutdownDelay = own is null ? EnvoyShutdownDelay : envoy.ShutdownDelay };
         return group with { Tasks = [.. group.Tasks ?? [], envoy] };
     }
 
@@ -96,13 +99,22 @@ internal static class ConnectTasks
             },
         };
         task.Lifecycle = isSidecar ? new() { Hook = "prestart", Sidecar = true } : null;
-        task.Resources ??= new();
-        task.Resources.CPU ??= task.Resources.Cores > 0 ? null : EnvoyCpu;
-        task.Resources.MemoryMB ??= EnvoyMemoryMB;
-        task.LogConfig ??= new();
-        task.LogConfig.MaxFiles ??= EnvoyLogFiles;
-        task.LogConfig.MaxFileSizeMB ??= EnvoyLogFileSizeMB;
     }
+
+    /// <summary>Nomad: a gateway gets its port in any network mode. A group without a network is rejected later.</summary>
+    private static TaskGroup WithGatewayPort(TaskGroup group, Service service, string role)
+    {
+        var label = $"connect-{role}-{service.Name}";
+        return (group.Networks, role, service.PortLabel) switch
+        {
+            ([_, ..], "mesh", _) => WithPort(group, label + "-lan"),
+            ([_, ..], "terminating", "") => WithService(WithPort(group, label), service, service with { PortLabel = label }),
+            _ => group,
+        };
+    }
+
+    private static TaskGroup WithService(TaskGroup group, Service sent, Service changed) =>
+        group with { Services = [.. group.Services!.Select(service => ReferenceEquals(service, sent) ? changed : service)] };
 
     /// <summary>Adds a dynamic port to the first network of the group, unless it exists.</summary>
     public static TaskGroup WithPort(TaskGroup group, string label)
@@ -117,11 +129,13 @@ internal static class ConnectTasks
         return group with { Networks = [network with { DynamicPorts = [.. network.DynamicPorts ?? [], port] }, .. group.Networks.Skip(1)] };
     }
 
-    /// <summary>Nomad: the task that the service names, or the only one.</summary>
-    private static TaskGroup WithNative(TaskGroup group, Service service) => group with
+    /// <summary>Marks the task that the service names. Nomad: a service without a task gets the only one.</summary>
+    private static TaskGroup WithNative(TaskGroup group, Service service)
     {
-        Tasks = group.Tasks?.Select(task => task.Name == service.TaskName || (service.TaskName.Length == 0 && group.Tasks.Count == 1)
-            ? task with { Kind = "connect-native:" + service.Name }
-            : task).ToList(),
-    };
+        var name = service.TaskName.Length == 0 && group.Tasks is [var only] ? only.Name : service.TaskName;
+        return WithService(group, service, service with { TaskName = name }) with
+        {
+            Tasks = group.Tasks?.Select(task => task.Name == name ? task with { Kind = "connect-native:" + service.Name } : task).ToList(),
+        };
+    }
 }

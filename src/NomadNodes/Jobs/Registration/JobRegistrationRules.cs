@@ -16,7 +16,7 @@ internal static class JobRegistrationRules
     public static ValidationErrors Validate(WriteTransaction write, Job job, ServerCapabilities capabilities)
     {
         var errors = ValidatePlace(write, job);
-        errors.AddRange(JobValidation.Validate(job, capabilities));
+        errors.AddRange(JobValidation.Validate(job, capabilities, write.Version));
         return errors;
     }
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using NomadNodes.Filtering;
 using NomadNodes.Http;
+using NomadNodes.Model;
 
 namespace NomadNodes.Jobs;
 
@@ -18,7 +19,7 @@ internal static partial class ArtifactChecksum
     };
 
     /// <summary>Returns null if the checksum is valid, or has a variable, whose value only the client knows.</summary>
-    public static string? ErrorOf(string option)
+    public static string? ErrorOf(string option, ApiVersion version)
     {
         // An export hides the options of artifacts, and a service must be able to register each job that it has read.
         if (option == SecretNames.Redacted || Variable().IsMatch(option))
@@ -30,6 +31,11 @@ internal static partial class ArtifactChecksum
         if (checksum.Length == 0)
         {
             return "checksum value cannot be empty";
+        }
+
+        if (checksum.StartsWith("file:", StringComparison.Ordinal) && !version.Has(VersionRules.ChecksumFromFileIsInvalid))
+        {
+            return null;
         }
 
         if (checksum.Split(':') is not [var type, var digits])

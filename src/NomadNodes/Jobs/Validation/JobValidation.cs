@@ -12,7 +12,8 @@ internal static class JobValidation
 
     /// <param name="job">Canonical.</param>
     /// <param name="capabilities">The features of the cluster that jobs can use.</param>
-    public static ValidationErrors Validate(Job job, ServerCapabilities capabilities)
+    /// <param name="version">The version of Nomad.</param>
+    public static ValidationErrors Validate(Job job, ServerCapabilities capabilities, ApiVersion version)
     {
         var errors = new ValidationErrors();
         ConnectValidation.Add(errors, job);
@@ -20,7 +21,7 @@ internal static class JobValidation
         PlacementValidation.AddConstraints(errors, job.Constraints);
         PlacementValidation.AddAffinities(errors, job.Affinities, job.Type);
         PlacementValidation.AddSpreads(errors, job.Spreads, job.Type);
-        AddGroups(errors, job);
+        AddGroups(errors, job, version);
         LaunchValidation.AddPeriodic(errors, job);
         LaunchValidation.AddParameterized(errors, job);
         AddServerRules(errors, job, capabilities);
@@ -40,7 +41,7 @@ internal static class JobValidation
         errors.AddIf(job.TaskGroups is null, JobStructure.MissingGroups);
     }
 
-    private static void AddGroups(ValidationErrors errors, Job job)
+    private static void AddGroups(ValidationErrors errors, Job job, ApiVersion version)
     {
         var groups = job.TaskGroups ?? [];
         var names = new UniqueNames();
@@ -59,7 +60,7 @@ internal static class JobValidation
 
         foreach (var group in groups.Select(group => ClutterSizes.ForValidation(job, group)))
         {
-            errors.AddFrame($"Task group {group.Name} validation failed", TaskGroupValidation.Validate(group, job.Type));
+            errors.AddFrame($"Task group {group.Name} validation failed", TaskGroupValidation.Validate(group, job.Type, version));
         }
     }
 

@@ -9,7 +9,7 @@ internal static class TaskFileValidation
     private const string Escapes = "destination escapes allocation directory";
     private const int MostPermsDigits = 4;
 
-    public static void AddArtifacts(ValidationErrors errors, IReadOnlyList<TaskArtifact>? artifacts)
+    public static void AddArtifacts(ValidationErrors errors, IReadOnlyList<TaskArtifact>? artifacts, ApiVersion version)
     {
         var number = 0;
         foreach (var artifact in artifacts ?? [])
@@ -20,7 +20,8 @@ internal static class TaskFileValidation
                 artifact.GetterMode is not (TaskArtifact.Any or TaskArtifact.File or TaskArtifact.Folder),
                 $"invalid artifact mode {GoText.Quote(artifact.GetterMode)}; must be one of: any, file, dir");
             inner.AddIf(LeavesAllocation(artifact.RelativeDest), Escapes);
-            if (artifact.GetterOptions?.GetValueOrDefault("checksum") is { } checksum && ArtifactChecksum.ErrorOf(checksum) is { } error)
+            if (artifact.GetterOptions?.GetValueOrDefault("checksum") is { } checksum
+                && ArtifactChecksum.ErrorOf(checksum, version) is { } error)
             {
                 inner.Add(error);
             }

@@ -10,7 +10,8 @@ internal static class TaskGroupValidation
 
     /// <param name="group">Canonical.</param>
     /// <param name="type">The job's.</param>
-    public static ValidationErrors Validate(TaskGroup group, string type)
+    /// <param name="version">The version of Nomad.</param>
+    public static ValidationErrors Validate(TaskGroup group, string type, ApiVersion version)
     {
         var errors = new ValidationErrors();
         errors.AddIf(group.Name.Length == 0, "Missing task group name");
@@ -29,7 +30,7 @@ internal static class TaskGroupValidation
         errors.AddIf(
             group.MaxRunDuration is not null && JobType.IsKnown(type) && !JobType.Finishes(type),
             $"Job type {GoText.Quote(type)} does not allow max_run_duration");
-        AddTaskRoles(errors, group);
+        AddTaskRoles(errors, group, version);
         VolumeValidation.AddVolumes(errors, group, type);
         errors.AddFrame("Task group network validation failed", NetworkValidation.Validate(group));
         errors.AddFrame("Task group service validation failed", ServiceValidation.Validate(group));
@@ -37,7 +38,7 @@ internal static class TaskGroupValidation
         errors.AddFrame("Task group scaling policy validation failed", ScalingValidation.Validate(group));
         foreach (var task in group.Tasks ?? [])
         {
-            errors.AddFrame($"Task {task.Name} validation failed", TaskValidation.Validate(task, group, type));
+            errors.AddFrame($"Task {task.Name} validation failed", TaskValidation.Validate(task, group, type, version));
         }
 
         return errors;
@@ -81,13 +82,13 @@ internal static class TaskGroupValidation
         errors.AddIf(conflict is not null, $"using both {conflict} is not allowed");
     }
 
-    private static void AddTaskRoles(ValidationErrors errors, TaskGroup group)
+    private static void AddTaskRoles(ValidationErrors errors, TaskGroup group, ApiVersion version)
     {
         var tasks = group.Tasks ?? [];
         errors.AddRange(JobStructure.TaskNameErrors(tasks));
         errors.AddIf(tasks.Count(task => task.Leader) > 1, "Only one task may be marked as leader");
         errors.AddIf(
-            tasks.Count > 0 && tasks.All(task => task.Lifecycle is not null),
+            tasks.Count > 0 && tasks.All(task => task.Lifecycle is not null) && !version.Has(VersionRules.GroupsNeedNoMainTask),
             $"Task group {group.Name} must have at least one main task");
     }
 }

@@ -8,7 +8,8 @@ internal static class TaskValidation
     /// <param name="task">Canonical.</param>
     /// <param name="group">Its group.</param>
     /// <param name="type">The job's.</param>
-    public static ValidationErrors Validate(JobTask task, TaskGroup group, string type)
+    /// <param name="version">The version of Nomad.</param>
+    public static ValidationErrors Validate(JobTask task, TaskGroup group, string type, ApiVersion version)
     {
         var errors = new ValidationErrors();
         errors.AddIf(task.Name.Length == 0, "Missing task name");
@@ -21,7 +22,7 @@ internal static class TaskValidation
         PlacementValidation.AddConstraints(errors, task.Constraints, isOfTask: true);
         PlacementValidation.AddAffinities(errors, task.Affinities, type);
         errors.AddBareFrame(TaskServiceValidation.Validate(task, group));
-        TaskFileValidation.AddArtifacts(errors, task.Artifacts);
+        TaskFileValidation.AddArtifacts(errors, task.Artifacts, version);
         TaskFileValidation.AddTemplates(errors, task.Templates);
         TaskFileValidation.AddPayload(errors, task.DispatchPayload);
         AddLifecycle(errors, task.Lifecycle);

@@ -72,6 +72,10 @@ internal static class VersionRules
     public static VersionRange SysbatchJobsAreEvaluated => UpTo(V1_7);
     public static VersionRange NodeEvaluationsHaveNoPlanDetails => UpTo(V1_9);
 
+    // The validation of jobs.
+    public static VersionRange ChecksumFromFileIsInvalid => UpTo(V1_11);
+    public static VersionRange GroupsNeedNoMainTask => UpTo(V1_11);
+
     // The allocations of a node.
     public static VersionRange UnmetAffinitiesHaveNoScore => UpTo(V1_9);
     public static VersionRange DrainedBatchIsReplaced => UpTo(V1_9);
