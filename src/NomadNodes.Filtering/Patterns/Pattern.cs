@@ -10,16 +10,29 @@ internal sealed class Pattern
     /// <summary>A limit of this server. Larger patterns need seconds to compile.</summary>
     private const int MaxSize = 3_000;
 
+    // A match is ordinary within both limits. Its steps are the size of the pattern times the length of the text, and each step costs
+    // the engine more with the counts of repetitions.
+    private const long MaxOrdinarySteps = 250_000;
+    private const long MaxOrdinaryCost = 5_000_000;
+
     private const int StackBuffer = 256;
 
     private static readonly TimeSpan MatchLimit = TimeSpan.FromSeconds(2);
 
     private readonly Regex _regex;
     private readonly Alphabet _alphabet;
+    private readonly long _longestOrdinaryText;
 
-    private Pattern(Regex regex, Alphabet alphabet) => (_regex, _alphabet) = (regex, alphabet);
+    private Pattern(Regex regex, Alphabet alphabet, Node node)
+    {
+        (_regex, _alphabet) = (regex, alphabet);
+        _longestOrdinaryText = Math.Min(MaxOrdinarySteps, MaxOrdinaryCost / node.Copies) / Math.Max(node.Size, 1);
+    }
 
-    public static PatternResult Compile(string text, FilterDialect dialect = FilterDialect.None)
+    /// <param name="text">The pattern.</param>
+    /// <param name="dialect">The differences of an older version.</param>
+    /// <param name="matchLimit">The real time for a match that is not ordinary. The default is two seconds.</param>
+    public static PatternResult Compile(string text, FilterDialect dialect = FilterDialect.None, TimeSpan? matchLimit = null)
     {
         var node = PatternParser.Parse(text, out var error, dialect);
         if (node is null)
@@ -27,7 +40,7 @@ internal sealed class Pattern
             return new PatternResult(null, error);
         }
 
-        var compiled = node.Size > MaxSize ? null : CompileOrNull(node);
+        var compiled = node.Size > MaxSize ? null : CompileOrNull(node, matchLimit ?? MatchLimit);
         return compiled is null
             ? new PatternResult(null, $"error parsing regexp: expression too large: `{text}`")
             : new PatternResult(compiled, null);
@@ -52,7 +65,7 @@ internal sealed class Pattern
         return IsMatch(buffer[..length], rented);
     }
 
-    private static Pattern? CompileOrNull(Node node)
+    private static Pattern? CompileOrNull(Node node, TimeSpan matchLimit)
     {
         var sets = new HashSet<CodePoints>(new SetComparer());
         CollectSets(node, sets);
@@ -64,7 +77,7 @@ internal sealed class Pattern
         try
         {
             const RegexOptions Options = RegexOptions.NonBacktracking | RegexOptions.CultureInvariant;
-            return new Pattern(new Regex(Translator.Translate(node, alphabet), Options, MatchLimit), alphabet);
+            return new Pattern(new Regex(Translator.Translate(node, alphabet), Options, matchLimit), alphabet, node);
         }
         catch (NotSupportedException)
         {
@@ -124,6 +137,11 @@ internal sealed class Pattern
         try
         {
             return _regex.IsMatch(symbols);
+        }
+        catch (RegexMatchTimeoutException) when (symbols.Length <= _longestOrdinaryText)
+        {
+            // The limit is real time, which also passes while a busy machine runs other processes.
+            return new Regex(_regex.ToString(), _regex.Options, Regex.InfiniteMatchTimeout).IsMatch(symbols);
         }
         catch (RegexMatchTimeoutException)
         {

@@ -87,6 +87,24 @@ public sealed class PatternTests
     public void Compile_FindsUnicodeClasses_IfNamesAreSpelledLoosely(string pattern, string text) =>
         Assert.True(Compile(pattern).IsMatch(text));
 
+    [Theory]
+    [InlineData('a', true)]
+    [InlineData('b', false)]
+    public void IsMatch_Finishes_IfAnOrdinaryMatchRunsOutOfTime(char deciding, bool expected) =>
+        Assert.Equal(expected, CompileWithoutTime("a[ab]{20}c").IsMatch($"{RandomLetters(2_000)}{deciding}{RandomLetters(20)}c"));
+
+    [Theory]
+    [InlineData("a[ab]{20}c", 100_000)]
+    [InlineData("(?:[ab]{0,20}a?){20}c", 200)]
+    public void IsMatch_GivesNull_IfACostlyMatchRunsOutOfTime(string pattern, int length) =>
+        Assert.Null(CompileWithoutTime(pattern).IsMatch(RandomLetters(length) + "c"));
+
+    private static Pattern CompileWithoutTime(string pattern) =>
+        Pattern.Compile(pattern, matchLimit: TimeSpan.FromMilliseconds(1)).Pattern!;
+
+    // The engine looks at the time when it builds a state, and a random text needs many states.
+    private static string RandomLetters(int length) => new(new Random(1).GetItems<char>("ab", length));
+
     private static Pattern Compile(string pattern)
     {
         var result = Pattern.Compile(pattern);
