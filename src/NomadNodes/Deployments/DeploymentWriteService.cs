@@ -47,7 +47,7 @@ internal sealed class DeploymentWriteService(StateStore store, Func<Guid> newId)
                 DeploymentFailure.Apply(write, deployment, job, reason, reverts);
                 return EventType.DeploymentStatusUpdate;
             default:
-                return EventType.EvaluationUpdated;
+                return EventType.AllocationUpdateDesiredStatus;
         }
     }
 }

@@ -38,7 +38,7 @@ internal sealed class JobActions(StateStore store, Func<Guid> newId)
 
             // Nomad: also if no allocation has changed.
             write.Allocs.MoveIndex(index);
-            NewEvaluation.Store(write, eval, EventType.EvaluationUpdated);
+            NewEvaluation.Store(write, eval, EventType.AllocationUpdateDesiredStatus);
             return new JobRegisterResponse(eval.ID, index, job.ModifyIndex, "", index);
         });
 

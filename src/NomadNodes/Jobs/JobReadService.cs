@@ -138,7 +138,7 @@ internal sealed class JobListQuery(StateStore store, JobListRequest request, Row
 
 /// <summary>
 /// Finds the latest deployment of a job. Nomad: deployments of a purged job with the same ID do not count. If there is none, the response
-/// is null.
+/// is null. The index is that of all deployments.
 /// </summary>
 internal sealed class LatestDeploymentQuery(StateStore store, JobKey job) : IBlockingQuery<RowResult>
 {
@@ -162,7 +162,7 @@ internal sealed class LatestDeploymentQuery(StateStore store, JobKey job) : IBlo
 
         return latest is null
             ? new(state.Deployments.Index, Nothing)
-            : new(latest.ModifyIndex, null, state.Deployments.Find(UuidKey.Of(latest.ID)));
+            : new(state.Deployments.Index, null, state.Deployments.Find(UuidKey.Of(latest.ID)));
     }
 
     public ulong IndexOf(RowResult response) => response.Index;

@@ -66,7 +66,7 @@ internal static class ServiceDiscoveryEndpoints
             return error;
         }
 
-        var page = PageOf(request) with { Choice = choice };
+        var page = new InstancePage(request.Filter, request.List, choice);
         return await services.ListAsync(new JobKey(request.Namespace, id), page, request.Options, request.Aborted);
     }
 
@@ -86,27 +86,17 @@ internal static class ServiceDiscoveryEndpoints
             : error;
     }
 
-    private static async Task<Response> ListOfJobAsync(string id, ReadRequest request, ServiceDiscoveryReadService services)
-    {
-        if (!request.Authorize(NamespaceCapability.ReadJob, out var error))
-        {
-            return error;
-        }
-
-        var job = new JobKey(request.Namespace, id);
-        return ResponseOf(await services.ListOfJobAsync(job, PageOf(request), request.Options, request.Aborted));
-    }
+    private static async Task<Response> ListOfJobAsync(string id, ReadRequest request, ServiceDiscoveryReadService services) =>
+        request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? ResponseOf(await services.ListOfJobAsync(new JobKey(request.Namespace, id), request.Options, request.Aborted))
+            : error;
 
     private static async Task<Response> ListOfAllocationAsync(string id, ReadRequest request, ServiceDiscoveryReadService services) =>
-        request.Authorize(
-            Permission.Namespace(services.NamespaceOfAllocation(id) ?? request.Namespace, NamespaceCapability.ReadJob),
-            out var error)
-            ? ResponseOf(await services.ListOfAllocationAsync(id, PageOf(request), request.Options, request.Aborted))
+        request.Authorize(NamespaceCapability.ReadJob, out var error)
+            ? ResponseOf(await services.ListOfAllocationAsync(request.Namespace, id, request.Options, request.Aborted))
             : error;
 
     /// <summary>Nomad: the response for an unknown job or allocation has the headers of a read.</summary>
     private static Response ResponseOf(Outcome<ListResult> list) =>
         !list.Succeeded(out _, out var error) && error.Status == StatusCodes.Status404NotFound ? Response.Find(0, null, error) : list;
-
-    private static InstancePage PageOf(ReadRequest request) => new(request.Filter, request.List);
 }

@@ -12,64 +12,49 @@ internal sealed class ServiceDiscoveryReadService(StateStore store, BlockingQuer
         blocking.RunAsync(new ServiceNamesQuery(store, isWanted), options, aborted);
 
     public ValueTask<Outcome<ListResult>> ListAsync(JobKey service, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        ListAsync(
-            WatchKey.Exact(StateTable.Services, service.ToString(), WatchSpace.Service),
-            state => ServiceIndexes.ByName.Group(state.Services, service),
-            page,
-            options,
-            aborted);
+        RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
+            .Succeeded(out var filter, out var error)
+            ? blocking.RunAsync(new ServiceInstancesQuery(store, service, filter, page), options, aborted)
+            : new(error);
 
-    public ValueTask<Outcome<ListResult>> ListOfJobAsync(JobKey job, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        ListAsync(
-            WatchKey.Exact(StateTable.Services, job.ToString(), WatchSpace.Job),
+    public ValueTask<Outcome<ListResult>> ListOfJobAsync(JobKey job, ReadOptions options, CancellationToken aborted)
+    {
+        var owner = new ServiceOwner(
+            [WatchKey.Exact(StateTable.Services, job.ToString(), WatchSpace.Job), WatchKey.Exact(StateTable.Jobs, job.ToString())],
+            state => state.Jobs.Find(job) is not null,
             state => ServiceIndexes.ByJob.Group(state.Services, job),
-            page,
-            options,
-            aborted,
-            new ServiceOwner(state => state.Jobs.Find(job) is not null, JobErrors.NotFound));
+            JobErrors.NotFound);
+        return blocking.RunAsync(new OwnedInstancesQuery(store, owner), options, aborted);
+    }
 
-    public ValueTask<Outcome<ListResult>> ListOfAllocationAsync(
-        string id, InstancePage page, ReadOptions options, CancellationToken aborted)
+    /// <summary>Nomad: unlike in other reads of an allocation, it must be in the namespace of the request, which cannot be *.</summary>
+    public ValueTask<Outcome<ListResult>> ListOfAllocationAsync(string ns, string id, ReadOptions options, CancellationToken aborted)
     {
         if (!UuidKey.TryParse(id, out var parsed, out var reason))
         {
             return new(ServiceErrors.AllocationLookupFailed(reason));
         }
 
-        return parsed is not { } key ? new(ServiceErrors.AllocationNotFound) : ListAsync(
-            WatchKey.Whole(StateTable.Services),
+        if (parsed is not { } key)
+        {
+            return new(ServiceErrors.AllocationNotFound);
+        }
+
+        var owner = new ServiceOwner(
+            [WatchKey.Whole(StateTable.Services)],
+            state => state.Allocs.Find(key)?.Record.Namespace == ns,
             state => ServiceIndexes.ByAllocation.Group(state.Services, key),
-            page,
-            options,
-            aborted,
-            new ServiceOwner(state => state.Allocs.Find(key) is not null, ServiceErrors.AllocationNotFound));
-    }
-
-    /// <summary>Gets the namespace of an allocation, or null if it does not exist.</summary>
-    public string? NamespaceOfAllocation(string id) =>
-        UuidKey.OfOrNull(id) is { } key ? store.Current.Allocs.Find(key)?.Record.Namespace : null;
-
-    private ValueTask<Outcome<ListResult>> ListAsync(
-        WatchKey watch,
-        Func<Snapshot, IEnumerable<ServiceRegistration>> select,
-        InstancePage page,
-        ReadOptions options,
-        CancellationToken aborted,
-        ServiceOwner? owner = null)
-    {
-        var missing = owner?.Exists(store.Current) == false ? owner : null;
-        return RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
-            .Succeeded(out var filter, out var error)
-            ? blocking.RunAsync(new ServiceInstancesQuery(store, watch, select, filter, page, missing), options, aborted)
-            : new(missing?.NotFound ?? error);
+            ServiceErrors.AllocationNotFound);
+        return blocking.RunAsync(new OwnedInstancesQuery(store, owner), options, aborted);
     }
 }
 
 /// <summary>The job or the allocation whose instances are listed.</summary>
-internal sealed record ServiceOwner(Func<Snapshot, bool> Exists, ApiError NotFound);
+internal sealed record ServiceOwner(
+    WatchKey[] Watches, Func<Snapshot, bool> Exists, Func<Snapshot, IEnumerable<ServiceRegistration>> Instances, ApiError NotFound);
 
 /// <summary>The filter and the page of a list of service instances.</summary>
-internal readonly record struct InstancePage(string Filter, ListOptions Options, ServiceChoice? Choice = null);
+internal readonly record struct InstancePage(string Filter, ListOptions Options, ServiceChoice? Choice);
 
 /// <summary>Lists the names of services by namespace. Nomad: the index is the table's, at least 1, as in the following lists.</summary>
 internal sealed class ServiceNamesQuery(StateStore store, Func<string, bool> isWanted) : IBlockingQuery<ListResult>
@@ -110,32 +95,50 @@ internal sealed class ServiceNamesQuery(StateStore store, Func<string, bool> isW
     }
 }
 
-/// <summary>Lists the instances of one service, one job or one allocation, by ID.</summary>
-/// <param name="watch">The key of the changes that wake the reader.</param>
-/// <param name="select">Selects the instances in a snapshot.</param>
-/// <param name="missing">The owner, if it did not exist when the request arrived. Nomad: the index is then 0, so a query waits.</param>
-internal sealed class ServiceInstancesQuery(
-    StateStore store,
-    WatchKey watch,
-    Func<Snapshot, IEnumerable<ServiceRegistration>> select,
-    RowFilter<ServiceRegistration> filter,
-    InstancePage page,
-    ServiceOwner? missing)
-    : IBlockingQuery<Outcome<ListResult>>
+/// <summary>Lists the instances of a job or an allocation, by ID. Nomad: these lists have no filter and no pages.</summary>
+internal sealed class OwnedInstancesQuery(StateStore store, ServiceOwner owner) : IBlockingQuery<Outcome<ListResult>>
 {
-    public void Watch(ref WatchSet keys) => keys.Add(watch);
+    // A query that loses its owner while it waits gets an empty list.
+    private readonly bool _wasMissing = !owner.Exists(store.Current);
+
+    public void Watch(ref WatchSet keys)
+    {
+        foreach (var key in owner.Watches)
+        {
+            keys.Add(key);
+        }
+    }
 
     public Outcome<ListResult> Run()
     {
         var state = store.Current;
-        if (missing?.Exists(state) == false)
+        if (_wasMissing && !owner.Exists(state))
         {
-            return missing.NotFound;
+            return owner.NotFound;
         }
 
+        List<ReadOnlyMemory<byte>> pieces =
+            [.. owner.Instances(state).Select(service => state.Services.Find(new TextKey(service.ID))!.Element)];
+        return new ListResult(Math.Max(1, state.Services.Index), new ListPage(pieces, null));
+    }
+
+    /// <summary>Nomad: without the owner, the index is 0, so a query waits.</summary>
+    public ulong IndexOf(Outcome<ListResult> response) => response.Succeeded(out var list, out _) ? list.Index : 0;
+}
+
+/// <summary>Lists the instances of one service, by ID.</summary>
+internal sealed class ServiceInstancesQuery(StateStore store, JobKey name, RowFilter<ServiceRegistration> filter, InstancePage page)
+    : IBlockingQuery<Outcome<ListResult>>
+{
+    public void Watch(ref WatchSet keys) => keys.Add(WatchKey.Exact(StateTable.Services, name.ToString(), WatchSpace.Service));
+
+    public Outcome<ListResult> Run()
+    {
+        var state = store.Current;
+        var instances = ServiceIndexes.ByName.Group(state.Services, name);
         List<ServiceRegistration> found = [];
         string? next = null;
-        foreach (var service in select(state).Where(service => string.CompareOrdinal(service.ID, page.Options.NextToken) >= 0))
+        foreach (var service in instances.Where(service => string.CompareOrdinal(service.ID, page.Options.NextToken) >= 0))
         {
             var isMatch = filter.Matches(service, out var error);
             if (error is not null)
@@ -161,6 +164,5 @@ internal sealed class ServiceInstancesQuery(
         return new ListResult(Math.Max(1, state.Services.Index), new ListPage(pieces, next));
     }
 
-    public ulong IndexOf(Outcome<ListResult> response) =>
-        response.Succeeded(out var list, out var error) ? list.Index : error == missing?.NotFound ? 0 : ulong.MaxValue;
+    public ulong IndexOf(Outcome<ListResult> response) => response.Succeeded(out var list, out _) ? list.Index : ulong.MaxValue;
 }

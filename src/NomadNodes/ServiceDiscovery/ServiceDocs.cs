@@ -25,11 +25,27 @@ internal static class ServiceDocs
         ],
     };
 
-    public static readonly EndpointDoc Find = WithChoice(Of(
-        "List the instances of a service",
-        ParameterDoc.Path("id", "The name of the service.", "web"),
-        CommonDocs.Error("choose is not valid", ServiceErrors.BadChoice),
-        CommonDocs.Error("The name contains a slash", RequestErrors.InvalidMethod)));
+    public static readonly EndpointDoc Find = new("List the instances of a service")
+    {
+        Description = "The instances by ID, each with its address and port.",
+        Parameters =
+        [
+            ParameterDoc.Path("id", "The name of the service.", "web"),
+            .. CommonDocs.Page,
+            CommonDocs.Namespace,
+            ParameterDoc.Text(
+                "choose",
+                "A number and a key. The same key selects the same instances, up to this number. A real server selects other ones.",
+                "2|cart"),
+        ],
+        Responses =
+        [
+            ResponseDoc.Read("The instances.", Instances, HeaderDoc.NextToken),
+            CommonDocs.Error("choose is not valid", ServiceErrors.BadChoice),
+            CommonDocs.Error("The name contains a slash", RequestErrors.InvalidMethod),
+            .. CommonDocs.PageErrors,
+        ],
+    };
 
     public static readonly EndpointDoc Delete = new("Delete an instance of a service")
     {
@@ -58,25 +74,13 @@ internal static class ServiceDocs
     public static readonly EndpointDoc OfAllocation = Of(
         "List the services of an allocation",
         ParameterDoc.Path("id", "The allocation's ID.", JobExamples.AllocationId),
-        CommonDocs.Error("The allocation does not exist", ServiceErrors.AllocationNotFound) with { Headers = HeaderDoc.ReadMeta },
+        CommonDocs.Error("The namespace has no such allocation", ServiceErrors.AllocationNotFound) with { Headers = HeaderDoc.ReadMeta },
         CommonDocs.Error("The ID is not a UUID", ServiceErrors.AllocationLookupFailed("UUID must be 36 characters")));
-
-    private static EndpointDoc WithChoice(EndpointDoc doc) => doc with
-    {
-        Parameters =
-        [
-            .. doc.Parameters,
-            ParameterDoc.Text(
-                "choose",
-                "A number and a key. The same key selects the same instances, up to this number. A real server selects other ones.",
-                "2|cart"),
-        ],
-    };
 
     private static EndpointDoc Of(string summary, ParameterDoc id, params ResponseDoc[] errors) => new(summary)
     {
-        Description = "The instances by ID, each with its address and port.",
-        Parameters = [id, .. CommonDocs.Page, CommonDocs.Namespace],
-        Responses = [ResponseDoc.Read("The instances.", Instances, HeaderDoc.NextToken), .. errors, .. CommonDocs.PageErrors],
+        Description = "The instances by ID, each with its address and port. The list has no filter and no pages.",
+        Parameters = [id, CommonDocs.Namespace],
+        Responses = [ResponseDoc.Read("The instances.", Instances), .. errors],
     };
 }

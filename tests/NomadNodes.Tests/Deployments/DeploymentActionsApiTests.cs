@@ -21,6 +21,49 @@ public sealed class DeploymentActionsApiTests
         Assert.Equal("successful", (await ReadAsync(server)).GetProperty("Status").GetString());
     }
 
+    [Theory]
+    [InlineData(false, null, null, false, true)]
+    [InlineData(false, "pause", """ "Pause": true """, false, false)]
+    [InlineData(false, "promote", """ "All": true """, false, false)]
+    [InlineData(true, null, null, true, true)]
+    [InlineData(true, "pause", """ "Pause": true """, false, false)]
+    public async Task Statuses_ShowThePromotion_OfARunningDeployment(
+        bool autoPromote, string? action, string? members, bool allAutoPromote, bool requiresPromotion)
+    {
+        await using var server = await StartWithNodeAsync();
+        await RegisterAsync(server, "{}", revision: 0);
+        await RegisterAsync(
+            server, JsonSerializer.Serialize(new { Canary = 1, AutoPromote = autoPromote, HealthCheck = "manual" }), revision: 1);
+        if (action == "promote")
+        {
+            var canaries = (await ReadGroupAsync(server)).GetProperty("PlacedCanaries").GetRawText();
+            await ActAsync(server, "allocation-health", $""" "HealthyAllocationIDs": {canaries} """);
+        }
+
+        if (action is not null)
+        {
+            await ActAsync(server, action, members!);
+        }
+
+        var latest = (await server.SendOkAsync("GET", "/v1/jobs/statuses"))[0].GetProperty("LatestDeployment");
+        Assert.True(latest.GetProperty("IsActive").GetBoolean());
+        Assert.Equal(allAutoPromote, latest.GetProperty("AllAutoPromote").GetBoolean());
+        Assert.Equal(requiresPromotion, latest.GetProperty("RequiresPromotion").GetBoolean());
+    }
+
+    [Fact]
+    public async Task LatestDeployment_HasTheIndexOfAllDeployments()
+    {
+        await using var server = await StartWithNodeAsync();
+        await RunAsync(server, "web", "service");
+        await RunAsync(server, "other", "service");
+
+        using var latest = await server.Client.GetAsync("/v1/job/web/deployment");
+        using var all = await server.Client.GetAsync("/v1/deployments");
+
+        Assert.Equal(all.Headers.GetValues("X-Nomad-Index"), latest.Headers.GetValues("X-Nomad-Index"));
+    }
+
     [Fact]
     public async Task Promotion_MarksAGroupWithoutCanaries_AndLeavesAPauseAsItIs()
     {

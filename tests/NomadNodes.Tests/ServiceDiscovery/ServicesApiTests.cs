@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Emulator;
+using NomadNodes.Tests.Jobs;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.ServiceDiscovery;
@@ -57,6 +59,42 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await AdvanceAsync();
 
         Assert.Equal("[]", (await _server.SendAsync("GET", "/v1/services")).Text);
+    }
+
+    [Theory]
+    [InlineData("other")]
+    [InlineData("*")]
+    public async Task ServicesOfAnAllocation_AreNotFound_InAnotherNamespace(string ns)
+    {
+        await _server.SendOkAsync("PUT", "/v1/namespace", """{"Name": "other"}""");
+        var alloc = (await _server.SendOkAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
+
+        Assert.Equal(
+            (HttpStatusCode.NotFound, "allocation not found"),
+            await _server.SendAsync("GET", $"/v1/allocation/{alloc}/services?namespace={ns}"));
+    }
+
+    [Theory]
+    [InlineData("filter=ServiceName==web")]
+    [InlineData("filter=((")]
+    [InlineData("per_page=1")]
+    [InlineData("next_token=z")]
+    public async Task ServicesOfAJobOrAnAllocation_IgnoreTheParametersOfLists(string query)
+    {
+        var alloc = (await _server.SendOkAsync("GET", "/v1/job/web/allocations"))[0].GetProperty("ID").GetString();
+
+        Assert.Equal(2, (await _server.SendOkAsync("GET", $"/v1/job/web/services?{query}")).GetArrayLength());
+        Assert.Equal(2, (await _server.SendOkAsync("GET", $"/v1/allocation/{alloc}/services?{query}")).GetArrayLength());
+    }
+
+    [Fact]
+    public async Task NewJob_WakesAQueryOfItsServices()
+    {
+        var reader = await BlockedReader.StartAsync(_server, "/v1/job/new/services", 1);
+
+        await _server.SendOkAsync("PUT", "/v1/jobs", $$"""{"Job": {"ID": "new", "TaskGroups": [{{SentJobs.Group}}]} }""");
+
+        Assert.Equal("[]", await reader.Response);
     }
 
     [Fact]

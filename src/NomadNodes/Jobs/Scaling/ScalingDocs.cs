@@ -13,7 +13,8 @@ internal static class ScalingDocs
             + "stored in their job.",
         Parameters =
         [
-            ParameterDoc.Text("job", "The policies of this job only.", "web"),
+            ParameterDoc.Text("prefix", "The beginning of the IDs. In one namespace, job and type are then ignored.", "50591761"),
+            ParameterDoc.Text("job", "The policies of this job only. It is ignored with the namespace *.", "web"),
             ParameterDoc.Text("type", "The policies of this type only. Without job, it is a prefix.", "horizontal"),
             CommonDocs.Namespaces,
         ],

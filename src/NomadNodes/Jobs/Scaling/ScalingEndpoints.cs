@@ -40,16 +40,22 @@ internal static class ScalingEndpoints
                 : AclErrors.PermissionDenied;
         }
 
-        var (job, type) = (request.Query.Get("job"), request.Query.Get("type"));
-        return await reads.ListPoliciesAsync(IsWanted, isByJob: ns != Permission.AllNamespaces, request.Options, request.Aborted);
+        var (prefix, job, type) = (request.Prefix, request.Query.Get("job"), request.Query.Get("type"));
+        var isOfAll = ns == Permission.AllNamespaces;
+        return await reads.ListPoliciesAsync(
+            isOfAll ? IsWantedAmongAll : IsWanted, isByJob: !isOfAll && prefix.Length == 0, request.Options, request.Aborted);
 
-        bool IsWanted(ScalingPolicy policy) =>
-            (ns == Permission.AllNamespaces
-                ? CanRead(caller.Permissions, policy.Namespace, NamespaceCapability.ListScalingPolicies)
-                : policy.Namespace == ns)
-            && (job.Length == 0 || policy.JobID == job)
-            // Nomad: the type is a prefix, unless a job is given.
-            && (job.Length == 0 ? policy.Type.StartsWith(type, StringComparison.Ordinal) : type.Length == 0 || policy.Type == type);
+        // Nomad: a list of all namespaces ignores the job.
+        bool IsWantedAmongAll(ScalingPolicy policy) =>
+            CanRead(caller.Permissions, policy.Namespace, NamespaceCapability.ListScalingPolicies)
+            && policy.ID.StartsWith(prefix, StringComparison.Ordinal)
+            && policy.Type.StartsWith(type, StringComparison.Ordinal);
+
+        // Nomad: a prefix overrides the other parameters. The type is a prefix, unless a job is given.
+        bool IsWanted(ScalingPolicy policy) => policy.Namespace == ns && (
+            prefix.Length > 0 ? policy.ID.StartsWith(prefix, StringComparison.Ordinal)
+            : job.Length > 0 ? policy.JobID == job && (type.Length == 0 || policy.Type == type)
+            : policy.Type.StartsWith(type, StringComparison.Ordinal));
     }
 
     private static async Task<Response> FindAsync(string id, ReadRequest request, ScalingReadService reads)

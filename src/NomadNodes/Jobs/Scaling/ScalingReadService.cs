@@ -89,7 +89,7 @@ internal sealed class JobScaleQuery(StateStore store, JobKey key) : IBlockingQue
 /// <summary>Lists scaling policies. Nomad: without a policy in the whole table the index is 1.</summary>
 /// <param name="store">The state.</param>
 /// <param name="filter">Selects the policies.</param>
-/// <param name="isByJob">Nomad: the policies of one namespace are sorted by job and group, those of all namespaces by ID.</param>
+/// <param name="isByJob">Whether to sort by job and group, instead of by ID.</param>
 internal sealed class ScalingPolicyListQuery(StateStore store, Func<ScalingPolicy, bool> filter, bool isByJob) : IBlockingQuery<ListResult>
 {
     public void Watch(ref WatchSet keys) => keys.Add(WatchKey.Whole(StateTable.ScalingPolicies));

@@ -98,18 +98,17 @@ internal sealed class JobStatusView : IWireForm
             return;
         }
 
-        var waiting = _latest.IsActive
-            ? (_latest.TaskGroups?.Values ?? []).Where(static state => state.AwaitsPromotion).ToList()
-            : [];
+        var isRunning = _latest.Status == DeploymentStatus.Running;
+        var withCanaries = (_latest.TaskGroups?.Values ?? []).Where(static state => state.DesiredCanaries > 0).ToList();
         w.BeginObject();
         w.Member("ID"u8, _latest.ID);
         w.Member("IsActive"u8, _latest.IsActive);
         w.Member("JobVersion"u8, _latest.JobVersion);
         w.Member("Status"u8, _latest.Status);
         w.Member("StatusDescription"u8, _latest.StatusDescription);
-        // Nomad: also true without canaries, and false as soon as the deployment is over.
-        w.Member("AllAutoPromote"u8, _latest.IsActive && waiting.TrueForAll(static state => state.AutoPromote));
-        w.Member("RequiresPromotion"u8, waiting.Count > 0);
+        // Nomad: also true without canaries, and false while the deployment is paused or over.
+        w.Member("AllAutoPromote"u8, isRunning && withCanaries.TrueForAll(static state => state.AutoPromote));
+        w.Member("RequiresPromotion"u8, isRunning && withCanaries.Exists(static state => state.AwaitsPromotion));
         w.EndObject();
     }
 }

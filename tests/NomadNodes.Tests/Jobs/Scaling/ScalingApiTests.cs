@@ -23,6 +23,30 @@ public sealed class ScalingApiTests
         Assert.Equal("abcdefgh", string.Concat(policies.Select(policy => policy.GetProperty("Target").GetProperty("Job").GetString())));
     }
 
+    /// <summary>The results are those of Nomad 1.11.3. ID stands for the beginning of the ID of the policy of the job a.</summary>
+    [Theory]
+    [InlineData("prefix=ID", "a")]
+    [InlineData("prefix=z", "")]
+    [InlineData("prefix=ID&job=b&type=x", "a")]
+    [InlineData("namespace=*&prefix=ID&type=hor", "a")]
+    [InlineData("namespace=*&prefix=ID&type=x", "")]
+    [InlineData("namespace=*&job=b", "ab")]
+    [InlineData("namespace=other&prefix=ID", "")]
+    [InlineData("job=b", "b")]
+    [InlineData("job=b&type=hor", "")]
+    public async Task Policies_AreSelectedByTheParameters(string query, string jobs)
+    {
+        await using var server = await TestServer.StartAsync();
+        await server.SendOkAsync("PUT", "/v1/jobs", Web.Replace("web", "a", StringComparison.Ordinal));
+        var prefix = (await server.SendOkAsync("GET", "/v1/scaling/policies"))[0].GetProperty("ID").GetString()![..7];
+        await server.SendOkAsync("PUT", "/v1/jobs", Web.Replace("web", "b", StringComparison.Ordinal));
+
+        var policies = await server.SendOkAsync("GET", "/v1/scaling/policies?" + query.Replace("ID", prefix, StringComparison.Ordinal));
+
+        var found = policies.EnumerateArray().Select(policy => policy.GetProperty("Target").GetProperty("Job").GetString());
+        Assert.Equal(jobs, string.Concat(found.Order(StringComparer.Ordinal)));
+    }
+
     [Fact]
     public async Task Policy_StaysTheSame_IfTheJobIsSentAgain()
     {
