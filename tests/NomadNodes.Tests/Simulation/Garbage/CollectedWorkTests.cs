@@ -1,5 +1,7 @@
+using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.State;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Simulation;
 
@@ -41,6 +43,30 @@ public sealed class CollectedWorkTests
         await cluster.AdvanceAsync(0.3 * Hour);
 
         Assert.Null(cluster.FindJob());
+    }
+
+    [Fact]
+    public async Task CollectedJob_HasAnEvent()
+    {
+        await using var server = await ManualCluster.StartAsync();
+        await ManualCluster.RunAsync(server, "web", JobType.Service);
+        await server.SendOkAsync("DELETE", "/v1/job/web");
+        await ManualCluster.AdvanceAsync(server, "1m");
+        await using var stream = await server.Client.GetStreamAsync(
+            new Uri($"/v1/event/stream?topic=Job&index={server.Index + 1}", UriKind.Relative));
+
+        await ManualCluster.AdvanceAsync(server, "5h");
+
+        using var reader = new StreamReader(stream);
+        var line = "";
+        while (!line.Contains("JobBatchDeregistered", StringComparison.Ordinal))
+        {
+            line = (await reader.ReadLineAsync().WaitAsync(Timeouts.Long))!;
+        }
+
+        using var batch = JsonDocument.Parse(line);
+        var payload = Assert.Single(batch.RootElement.GetProperty("Events").EnumerateArray()).GetProperty("Payload");
+        Assert.Equal(("web", true), (payload.GetProperty("Job").GetProperty("ID").GetString(), payload.GetProperty("Deleted").GetBoolean()));
     }
 
     private static IEnumerable<Allocation> Failed(LiveCluster cluster) =>
