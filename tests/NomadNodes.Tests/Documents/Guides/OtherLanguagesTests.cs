@@ -22,7 +22,7 @@ public sealed class OtherLanguagesTests
     public Task Shell_Passes() => FollowAsync("other-languages.md", "sh test.sh", "passed");
 
     [ToolsFact("node", "cp")]
-    public Task JavaScript_Passes() => FollowAsync("other-languages.md", "node --test", "pass 1");
+    public Task JavaScript_Passes() => FollowAsync("../samples/javascript/README.md", "node --test", "pass 1");
 
     [NewGoFact]
     public Task Go_Passes() => FollowAsync(Guide.RunsOf("go.md").ConvertAll(WithFakeOfOfficialClient), "ok ");

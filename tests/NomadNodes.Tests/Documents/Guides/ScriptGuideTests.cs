@@ -45,7 +45,7 @@ public sealed class ScriptGuideTests : IDisposable
     [Trait("Suite", "Plain")]
     public void Sample_HasTheFinishedFiles()
     {
-        Assert.Equal(5, Runs[^1].Files.Count);
+        Assert.Equal(3, Runs[^1].Files.Count);
         Assert.All(Runs[^1].Files, file =>
             Assert.Equal(file.Value, File.ReadAllText(Repository.PathOf("samples", "shell", file.Key)).ReplaceLineEndings("\n")));
     }
@@ -64,14 +64,14 @@ public sealed class ScriptGuideTests : IDisposable
 
     private async Task FollowAsync(GuideRun run)
     {
-        Directory.CreateDirectory(Path.Combine(_directory.Path, "fakes"));
         foreach (var (name, content) in run.Files)
         {
             await File.WriteAllTextAsync(Path.Combine(_directory.Path, name), content);
         }
 
+        var command = run.Command.Replace("../nomadnodes/", $"'{Repository.Root}'/", StringComparison.Ordinal);
         var (code, output) = await Command.RunAsync(
-            Command.TestRunnerLimit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", run.Command);
+            Command.TestRunnerLimit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", command);
 
         run.ShouldHaveEnded(code == 0, output);
     }
