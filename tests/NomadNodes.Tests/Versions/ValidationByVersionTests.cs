@@ -1,5 +1,7 @@
 using System.Net;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Jobs;
+using NomadNodes.Tests.Support;
 using static NomadNodes.Tests.Support.ManualCluster;
 
 namespace NomadNodes.Tests.Versions;
@@ -37,14 +39,19 @@ public sealed class ValidationByVersionTests
     [InlineData("poststop", false)]
     public async Task BatchGroupWithoutAMainTask_RunsOnce(string hook, bool isSidecar)
     {
-        await using var server = await StartAsync("1.11");
+        await using var server = await TestServer.StartAsync(settings => settings with
+        {
+            NomadVersion = "1.11",
+            Clock = new() { Mode = ClockMode.Manual },
+            Simulation = new() { BatchDuration = TimeSpan.FromMinutes(1) },
+        });
         await AddNodeAsync(server);
 
         await server.SendOkAsync("PUT", "/v1/jobs", $$"""
             {"Job": {"ID": "web", "Type": "batch", "TaskGroups": [{"Name": "g", "Tasks": [
               {"Name": "t", "Driver": "docker", "Lifecycle": {"Hook": "{{hook}}", "Sidecar": {{(isSidecar ? "true" : "false")}} } }]}]} }
             """);
-        await AdvanceAsync(server, "50h");
+        await AdvanceAsync(server, "10m");
 
         var summary = (await server.SendOkAsync("GET", "/v1/job/web/summary")).GetProperty("Summary").GetProperty("g");
         Assert.Equal((1, 0), (summary.GetProperty("Complete").GetInt32(), summary.GetProperty("Running").GetInt32()));
