@@ -4,7 +4,9 @@ import argparse
 import re
 import shutil
 import sys
+from typing import NoReturn
 
+from emulator import StartError, new_emulator
 from real_server import find_program, is_at_least, read_version
 
 PROGRAM_HELP = "the program nomadnodes, or 'real' for a second real server, which must give no difference"
@@ -48,11 +50,21 @@ def checked_options(parser: argparse.ArgumentParser) -> argparse.Namespace:
     return options
 
 
-def checked_version(oldest: str) -> str:
-    """Returns the version of the real Nomad, and ends the tool if that is too old for it."""
+def checked_version(oldest: str, program: str = "real") -> str:
+    """Returns the version of the real Nomad. Ends the tool if that is too old for it, or if the program cannot imitate it."""
     version = read_version()
     if not is_at_least(version, oldest):
-        print(f"This tool needs Nomad {oldest} or later, but {find_program()} is {version}. Set NOMAD_BIN to another one.", file=sys.stderr)
-        sys.exit(CANNOT_COMPARE)
+        refuse(f"This tool needs Nomad {oldest} or later, but {find_program()} is {version}. Set NOMAD_BIN to another one.")
+    if program != "real":
+        try:
+            with new_emulator(program, version, {}):
+                pass
+        except StartError as error:
+            refuse(str(error))
     print(f"Comparing with Nomad {version}", flush=True)
     return version
+
+
+def refuse(reason: str) -> NoReturn:
+    print(reason.strip(), file=sys.stderr)
+    sys.exit(CANNOT_COMPARE)

@@ -19,6 +19,10 @@ MANUAL_CLOCK = {"Clock:Mode": "manual"}
 NO_SPINNING = {"DOTNET_ThreadPool_UnfairSemaphoreSpinLimit": "0", "DOTNET_TieredPGO": "0"}
 
 
+class StartError(RuntimeError):
+    pass
+
+
 @dataclass
 class Emulator:
     port: int
@@ -61,7 +65,7 @@ def new_emulator(program: str, version: str, settings: dict[str, str], port: int
                 while not (ready.exists() and (address := ready.read_text().strip())):
                     if process.poll() is not None or time.monotonic() > end:
                         errors.seek(0)
-                        raise RuntimeError(f"NomadNodes did not start: {' '.join(command)}\n{errors.read().decode(errors='replace')}")
+                        raise StartError(f"NomadNodes did not start as Nomad {version}.\n{errors.read().decode(errors='replace')}")
                     time.sleep(0.1)
                 yield Emulator(port_of(address), process.pid)
             finally:

@@ -70,7 +70,7 @@ def count_differences(comparison: Comparison, histories: list[History], options:
 
 def main() -> int:
     options = read_options()
-    version = checked_version(oldest="1.9")
+    version = checked_version(oldest="1.9", program=options.program)
     seeds = range(options.seed, options.seed + options.count)
     histories = [options.trial] if options.trial else [Grammar(seed).history() for seed in seeds]
     is_shared = len(histories) > 1

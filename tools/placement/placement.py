@@ -53,7 +53,7 @@ def count_differences(real: Side, ours: Side, options: argparse.Namespace) -> in
 
 def main() -> int:
     options = read_options()
-    version = checked_version(oldest="1.9")
+    version = checked_version(oldest="1.9", program=options.program)
     our_side = real_side(version) if options.program == "real" else emulated_side(options.program, options.port, version)
     with real_side(version) as real, our_side as ours:
         count = count_differences(real, ours, options)
