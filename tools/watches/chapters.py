@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from cells import Cell, cells_of_pages, cells_of_write
-from effects import Effects, LateWrite, play_writes
+from effects import Effects, play_writes
 from job_writes import batches, lives, versions
 from node_writes import failures, nodes
 from object_writes import objects
 from pages import Walks, play_pages
-from watched_cluster import new_cluster
+from watched_cluster import SpoiledChapter, new_cluster
 from watched_reads import ALL_EVENTS
 
 WRITES = {writes.__name__: writes for writes in (objects, nodes, failures, versions, lives, batches)}
@@ -41,8 +41,8 @@ def play_chapter(program: str, version: str, chapter: str, attempts: int = ATTEM
     try:
         with new_cluster(program, version) as cluster:
             return Observed(play_writes(cluster, WRITES[chapter]())) if chapter in WRITES else Observed(walks=play_pages(cluster))
-    except LateWrite as error:
+    except SpoiledChapter as error:
         if attempts == 1:
             raise
-        print(f"{program} wrote late {error}. The chapter {chapter} begins again.", file=sys.stderr)
+        print(f"{program}: {error} The chapter {chapter} begins again.", file=sys.stderr)
         return play_chapter(program, version, chapter, attempts - 1)

@@ -9,7 +9,7 @@ from chance import Json
 from event_streams import Stream, description_of, fields_of
 from first_objects import note_newest, prepare_for_writes
 from pipelining import Reply
-from watched_cluster import WatchedCluster
+from watched_cluster import SpoiledChapter, WatchedCluster
 from watched_reads import ALL_EVENTS, CONSTANT_PATHS, SELECTIONS_OF_EVENTS, Read, changing_reads
 from writes import NOTHING, Write
 
@@ -29,10 +29,6 @@ class Effects:
     fields: dict[str, set[str]]
 
 
-class LateWrite(Exception):
-    """The server has written after it seemed to be done."""
-
-
 def play_writes(cluster: WatchedCluster, writes: Iterable[Write]) -> list[Effects]:
     prepare_for_writes(cluster)
     changing = [Watcher(cluster, read) for read in changing_reads()]
@@ -44,7 +40,7 @@ def play_writes(cluster: WatchedCluster, writes: Iterable[Write]) -> list[Effect
         watchers = changing + constant if write.name == NOTHING else changing
         waited = begin_queries(cluster, watchers)
         if (index_before := cluster.latest_index()) != settled_index:
-            raise LateWrite(f"before the step '{write.name}'")
+            raise SpoiledChapter(f"The server wrote late, before the step '{write.name}'.")
         for stream in streams.values():
             stream.take()
 

@@ -10,11 +10,11 @@ from typing import NamedTuple
 
 from chance import Json
 from event_streams import without_ids
-from list_contents import fill_lists
+from list_contents import BULK, fill_lists
 from listings import LISTINGS, Listing, Query, all_queries
 from pipelining import Reply
 from sample_objects import UNKNOWN_ID, with_query
-from watched_cluster import WatchedCluster
+from watched_cluster import SpoiledChapter, WatchedCluster
 
 MOST_PAGES = 8
 LARGE_PAGE = 90
@@ -138,13 +138,15 @@ class PageReader:
         return names
 
     def _random_prefix(self) -> str:
-        """The beginning of three IDs that has a letter, if no filter excludes them. Otherwise, the beginning of one ID."""
+        """The beginning of three IDs that has a letter, if no filter excludes them. In a short list, the beginning of one ID."""
         names_by_prefix = defaultdict(list)
         for element in self._rows:
             names_by_prefix[element.id[:2]].append(element.name)
         for prefix, names in names_by_prefix.items():
             if len(names) == 3 and not prefix.isdigit() and all(re.search(r"z\d+$", name) for name in names):
                 return prefix
+        if len(self._rows) >= BULK:
+            raise SpoiledChapter(f"No three IDs of {self._listing.path} begin alike.")
         return min(self._rows).id[:8]
 
     def _text_of(self, page: Reply, labels: dict[Element, str]) -> str:

@@ -25,6 +25,10 @@ POLL_SECONDS = 0.1
 REAL_SETTINGS = {"num_schedulers": 1, "deployment_gc_threshold": "1000000h"}
 
 
+class SpoiledChapter(Exception):
+    """Chance or a busy machine has made the results of a chapter useless. A new server can give better ones."""
+
+
 class WatchedCluster:
     """A request is a method and a path, which is below /v1 unless it begins with a slash. A {word} in it or its body is a key of ids."""
 
