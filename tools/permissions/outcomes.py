@@ -37,15 +37,13 @@ def outcomes_of(cluster: GuardedCluster, operation: Operation) -> Outcomes:
 
     # The server can have closed a connection while it was idle.
     cluster.server.api.close()
-    threads = len(cluster.secrets) if is_stream else THREADS
     if operation.restore:
         operation.restore(cluster)
-        threads = 1
     usual_status, usual_text = ask(cluster.server.token)
-    with ThreadPoolExecutor(threads) as pool:
-        responses = {"management": (usual_status, usual_text)} | dict(
-            zip(cluster.secrets, pool.map(ask, cluster.secrets.values()), strict=True)
-        )
+    with ThreadPoolExecutor(len(cluster.secrets) if is_stream else THREADS) as pool:
+        # A restore stays in this thread. Another one would open a connection for the node, and Nomad would drop the node's requests.
+        others = map(ask, cluster.secrets.values()) if operation.restore else pool.map(ask, cluster.secrets.values())
+        responses = {"management": (usual_status, usual_text)} | dict(zip(cluster.secrets, others, strict=True))
     usual = "200" if usual_status == 200 else f"{usual_status} {usual_text[:80].strip()}"
     return Outcomes(usual, {name: outcome_of(operation, status, text, usual_status) for name, (status, text) in responses.items()})
 
