@@ -66,7 +66,7 @@ public static class NomadNodesResourceBuilderExtensions
         return builder;
     }
 
-    /// <summary>Sets the version of Nomad that nodes, their allocations and node pools follow.</summary>
+    /// <summary>Sets the version of Nomad that nodes, node pools and scheduling follow.</summary>
     /// <param name="builder">The server.</param>
     /// <param name="version">One of <see cref="NomadVersions.Names"/>, or a full version such as <c>1.9.7</c>.</param>
     public static IResourceBuilder<NomadNodesResource> WithNomadVersion(this IResourceBuilder<NomadNodesResource> builder, string version)

@@ -112,9 +112,8 @@ public sealed class NomadServerOptions
     public string? Region { get; set; }
 
     /// <summary>
-    /// Gets or sets the version of Nomad that nodes, their allocations and node pools follow: one of <see cref="NomadVersions.Names"/>, or
-    /// a full version such as <c>1.9.7</c>. It decides the responses for nodes and node pools, and what happens to a node and its
-    /// allocations. Everything else stays 2.0, which is the default.
+    /// Gets or sets the version of Nomad that nodes, node pools and scheduling follow: one of <see cref="NomadVersions.Names"/>, or a full
+    /// version such as <c>1.9.7</c>. Fields, filters and redirects follow it only for nodes and node pools. The default is 2.0.
     /// </summary>
     public string? NomadVersion { get; set; }
 

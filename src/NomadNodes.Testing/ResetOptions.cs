@@ -20,6 +20,6 @@ public sealed class ResetOptions
     /// <summary>Gets or sets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition? Edition { get; set; }
 
-    /// <summary>Gets or sets the version of Nomad that nodes, their allocations and node pools follow, such as <c>1.9</c>.</summary>
+    /// <summary>Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c>.</summary>
     public string? NomadVersion { get; set; }
 }

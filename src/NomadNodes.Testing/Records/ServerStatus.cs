@@ -6,7 +6,7 @@ public sealed record ServerStatus
     /// <summary>Gets the version of NomadNodes.</summary>
     public string Version { get; init; } = "";
 
-    /// <summary>Gets the version of Nomad that nodes, their allocations and node pools follow, such as <c>1.9</c>.</summary>
+    /// <summary>Gets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c>.</summary>
     public string NomadVersion { get; init; } = "";
 
     /// <summary>Gets the edition: <c>enterprise</c> or <c>community</c>.</summary>

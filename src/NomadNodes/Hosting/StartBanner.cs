@@ -28,7 +28,7 @@ public static class StartBanner
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
         {
             lines.Add(
-                $"  version  Nomad {older.Label} for nodes, their allocations and node pools; "
+                $"  version  Nomad {older.Label} for nodes, node pools and scheduling; "
                 + $"{EmulatedVersion.DefaultText} for everything else");
         }
 

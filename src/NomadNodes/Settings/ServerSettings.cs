@@ -46,9 +46,9 @@ public sealed record ServerSettings
     public Edition Edition { get; init; } = Edition.Enterprise;
 
     /// <summary>
-    /// Gets the version of Nomad that nodes, their allocations and node pools follow: <c>1.6</c>, <c>1.7</c>, <c>1.9</c>, <c>1.11</c>,
-    /// <c>2.0</c> (the default), or a full version of one of them, such as <c>1.9.7</c>. It decides the responses for nodes and node pools,
-    /// and what happens to a node and its allocations. Everything else stays 2.0.
+    /// Gets the version of Nomad that nodes, node pools and scheduling follow: <c>1.6</c>, <c>1.7</c>, <c>1.9</c>, <c>1.11</c>,
+    /// <c>2.0</c> (the default), or a full version of one of them, such as <c>1.9.7</c>. Fields, filters and redirects follow it only for
+    /// nodes and node pools.
     /// </summary>
     public string NomadVersion { get; init; } = EmulatedVersion.DefaultText;
 

@@ -88,7 +88,7 @@ public sealed class VersionSettingTests
         {
             await using var server = await TestServer.StartAsync(settings => settings with { Seed = seed, NomadVersion = "1.7" });
             Assert.Equal("1.7.7", (await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());
-            Assert.Contains("Nomad 1.7.7 for nodes, their allocations", StartBanner.Of(server.App), StringComparison.Ordinal);
+            Assert.Contains("Nomad 1.7.7 for nodes, node pools and scheduling", StartBanner.Of(server.App), StringComparison.Ordinal);
 
             await server.SendOkAsync("POST", "/_emulator/reset", """{"NomadVersion": "2.0"}""");
             Assert.Equal("2.0.6", (await server.SendOkAsync("GET", "/v1/nodes"))[0].GetProperty("Version").GetString());

@@ -4,7 +4,7 @@ using static NomadNodes.Model.VersionRange;
 namespace NomadNodes.Model;
 
 /// <summary>
-/// How older versions differ on nodes, their allocations and node pools. Each rule holds for a range of versions. A member that
+/// How older versions differ on nodes, node pools and scheduling. Each rule holds for a range of versions. A member that
 /// only some versions have says so itself, with <see cref="SinceAttribute"/> or <see cref="UntilAttribute"/>.
 /// </summary>
 /// <remarks>
