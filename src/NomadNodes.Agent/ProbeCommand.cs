@@ -82,7 +82,7 @@ internal static class ProbeCommand
 
         if (urls is [var url])
         {
-            return await FindErrorAsync(ProbeTarget.Of(new Uri(url), settings.Http.Tls), settings.Control.Token);
+            return await RequestAsync(ProbeTarget.Of(new Uri(url), settings.Http.Tls), settings.Control.Token);
         }
 
         if (settings.Http.Port == 0)
@@ -90,12 +90,13 @@ internal static class ProbeCommand
             return $"Http:Port is 0, so the server's port is not known. {Usage}";
         }
 
-        return await FindErrorAsync(ProbeTarget.Of(settings), settings.Control.Token);
+        return await RequestAsync(ProbeTarget.Of(settings), settings.Control.Token);
     }
 
     private static bool IsUrl(string text) => Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https";
 
-    private static async Task<string?> FindErrorAsync(ProbeTarget target, string token)
+    /// <summary>Returns why the request has failed, or null for a success.</summary>
+    private static async Task<string?> RequestAsync(ProbeTarget target, string token)
     {
         var (url, tls) = target;
         tls.CertificateChainPolicy = TrustAnchors.CreateOfflinePolicy();
