@@ -82,7 +82,7 @@ internal static class ProbeCommand
 
         if (urls is [var url])
         {
-            return await RequestAsync(ProbeTarget.Of(new Uri(url), settings.Http.Tls), settings.Control.Token);
+            return await RequestAsync(ProbeTarget.Of(new Uri(url), TlsFolder.Resolve(settings)), settings.Control.Token);
         }
 
         if (settings.Http.Port == 0)

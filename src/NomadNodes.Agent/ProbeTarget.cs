@@ -22,12 +22,13 @@ internal sealed record ProbeTarget(Uri Url, SslClientAuthenticationOptions Tls)
         var address = listening.Equals(IPAddress.Any) || listening.Equals(IPAddress.IPv6Any) ? IPAddress.Loopback : listening;
         var isOpen = settings.Control.Access == ControlAccess.Any
             || (settings.Control.Access == ControlAccess.Loopback && IPAddress.IsLoopback(address));
+        var tls = TlsFolder.Resolve(settings);
         var url = new UriBuilder(
-            settings.Http.Tls.CertFile.Length > 0 ? "https" : "http",
+            tls.CertFile.Length > 0 ? "https" : "http",
             address.ToString(),
             settings.Http.Port,
             isOpen ? "/_emulator/health" : "/v1/status/leader");
-        return new(url.Uri, WithoutVerification(settings.Http.Tls));
+        return new(url.Uri, WithoutVerification(tls));
     }
 
     /// <summary>Uses the TLS settings for a URL of this machine. Another host needs a certificate that this machine trusts.</summary>
@@ -68,7 +69,8 @@ internal sealed record ProbeTarget(Uri Url, SslClientAuthenticationOptions Tls)
                 var isOwn = own.RawDataMemory.Span.SequenceEqual(sent?.GetRawCertData());
                 if (!isOwn && errors is not SslPolicyErrors.None)
                 {
-                    throw new AuthenticationException("Its certificate is not trusted, and is not the one in Http:Tls:CertFile.");
+                    var key = TlsSetup.KeyOf(tls, "Http:Tls:CertFile");
+                    throw new AuthenticationException($"Its certificate is not trusted, and is not the one in {key}.");
                 }
 
                 return true;

@@ -18,14 +18,8 @@ internal static class ProgramHost
     public static async Task<ServerApp> StartAsync(ServerOptions server, bool logsToErrors, Action? onRequest = null)
     {
         var app = await ServerApp.HostAsync(server, options => Task.FromResult(Build(options, logsToErrors, onRequest)));
-        // A shell does not expand the ~ in --Data:Directory=~/x, but it does in the command that removes the resulting folder.
-        if (server.Settings.Data.Directory is (['~'] or ['~', '/' or '\\', ..]) and var directory)
-        {
-            await Console.Error.WriteEscapedLineAsync(
-                $"Note: The data directory is '{Path.GetFullPath(directory)}', because the server does not replace ~ with your home "
-                + "folder. Write $HOME instead. To delete this directory, use its full path.");
-        }
-
+        await NoteTildeAsync("data directory", server.Settings.Data.Directory);
+        await NoteTildeAsync("directory of the certificates", server.Settings.Http.Tls.Directory);
         return app;
     }
 
@@ -39,6 +33,17 @@ internal static class ProgramHost
             && (HostKeys.Contains(key) || (value.Length == 0 && Has($"--{key}:")));
 
         return Has($"--{HostDefaults.ApplicationKey}=") ? Array.FindAll(args, argument => !IsOfHost(argument)) : args;
+    }
+
+    // A shell does not expand the ~ in --Data:Directory=~/x, but it does in the command that removes the resulting folder.
+    private static async Task NoteTildeAsync(string subject, string directory)
+    {
+        if (directory is ['~'] or ['~', '/' or '\\', ..])
+        {
+            await Console.Error.WriteEscapedLineAsync(
+                $"Note: The {subject} is '{Path.GetFullPath(directory)}', because the server does not replace ~ with your home "
+                + "folder. Write $HOME instead. To delete this directory, use its full path.");
+        }
     }
 
     private static WebApplication Build(ServerOptions options, bool logsToErrors, Action? onRequest)

@@ -43,7 +43,7 @@ internal static class NomadHost
         builder.Host.UseDefaultServiceProvider(container =>
             container.ValidateScopes = container.ValidateOnBuild = options.ValidatesServices);
         builder.Logging.AddNomadLog(settings.Log);
-        builder.AddWebServer(new ListenerOptions(settings.Http, TlsSetup.LoadOrNull(settings.Http.Tls), options.Refusals));
+        builder.AddWebServer(new ListenerOptions(settings.Http, TlsSetup.LoadOrNull(settings), options.Refusals));
         builder.Services.AddNomadServices(options);
         return builder;
     }

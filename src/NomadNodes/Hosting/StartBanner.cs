@@ -1,3 +1,4 @@
+using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -23,6 +24,12 @@ public static class StartBanner
         if (app.Address != app.ClientAddress)
         {
             lines.Add($"  listens  on all addresses of this machine ({app.Address.Host})");
+        }
+
+        if (TlsFolder.Of(settings) is { } files)
+        {
+            lines.AddRange(files.ClientVariables(app.ClientAddress)
+                .Select((variable, index) => $"  {(index == 0 ? "clients" : ""),-7}  {variable.Key}={variable.Value}"));
         }
 
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)

@@ -36,8 +36,8 @@ internal sealed record Refusal(string Text)
         "A connection was closed, because the client's certificate is not for clients. Use one with the extended key usage clientAuth.");
 
     public static Refusal UntrustedCertificate { get; } = new(
-        "A connection was closed, because the client's certificate does not lead to one in Http:Tls:CaFile. "
-        + "Add the certificate of its issuer to that file.");
+        "A connection was closed, because the client's certificate does not lead to one in Http:Tls:CaFile, "
+        + "or in the nomad-agent-ca.pem of Http:Tls:Directory. Add the certificate of its issuer to that file.");
 }
 
 /// <summary>The kinds of refusals that have occurred on all ports of a server. This type is thread-safe.</summary>

@@ -88,7 +88,15 @@ public sealed record HttpSettings
 public sealed record TlsSettings
 {
     /// <summary>
-    /// Gets the path of the server's certificate and its intermediate certificates. If it is empty, the server uses plain HTTP.
+    /// Gets the path of a folder with certificates, in place of <see cref="CertFile"/>, <see cref="KeyFile"/> and <see cref="CaFile"/>. Its
+    /// files have the names that <c>nomad tls</c> gives them. If the folder is missing or empty, the server creates a CA and the
+    /// certificates of a server and a client in it.
+    /// </summary>
+    public string Directory { get; init; } = "";
+
+    /// <summary>
+    /// Gets the path of the server's certificate and its intermediate certificates. Without it and <see cref="Directory"/>, the server uses
+    /// plain HTTP.
     /// </summary>
     public string CertFile { get; init; } = "";
 

@@ -80,6 +80,7 @@ public static class SettingsBinder
         MaxConnectionsPerClient = reader.Number("Http:Limits:MaxConnectionsPerClient", defaults.MaxConnectionsPerClient),
         Tls = new TlsSettings
         {
+            Directory = reader.Text("Http:Tls:Directory", defaults.Tls.Directory),
             CertFile = reader.Text("Http:Tls:CertFile", defaults.Tls.CertFile),
             KeyFile = reader.Text("Http:Tls:KeyFile", defaults.Tls.KeyFile),
             CaFile = reader.Text("Http:Tls:CaFile", defaults.Tls.CaFile),

@@ -41,13 +41,7 @@ public static class SettingsCheck
         Expect(
             http.MaxConnectionsPerClient >= 0,
             $"Http:Limits:MaxConnectionsPerClient: {http.MaxConnectionsPerClient} is negative. Use 1 or more, or 0 for no limit.");
-        var tls = http.Tls;
-        Expect(
-            (tls.CertFile.Length > 0) == (tls.KeyFile.Length > 0),
-            "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.");
-        Expect(
-            !tls.VerifyClient || (tls.CertFile.Length > 0 && tls.CaFile.Length > 0),
-            "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.");
+        errors.AddRange(http.Tls.Directory.Length > 0 ? ErrorsOfTlsFolder(http.Tls, settings.Agent.Region) : ErrorsOfTlsFiles(http.Tls));
         Expect(
             settings.Events.BufferSize is > 0 and <= MaxEventBuffer,
             $"Events:BufferSize: {settings.Events.BufferSize} is not between 1 and {MaxEventBuffer}.");
@@ -133,4 +127,33 @@ public static class SettingsCheck
     internal static IPAddress? ParseAddress(string text) =>
         text.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? IPAddress.Loopback
             : IPAddress.TryParse(text, out var address) ? address : null;
+
+    private static IEnumerable<string> ErrorsOfTlsFiles(TlsSettings tls)
+    {
+        if ((tls.CertFile.Length > 0) != (tls.KeyFile.Length > 0))
+        {
+            yield return "Http:Tls:CertFile, Http:Tls:KeyFile: only one is set. Set both, or neither.";
+        }
+
+        if (tls.VerifyClient && (tls.CertFile.Length == 0 || tls.CaFile.Length == 0))
+        {
+            yield return "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile. Or set Http:Tls:Directory instead of them.";
+        }
+    }
+
+    private static IEnumerable<string> ErrorsOfTlsFolder(TlsSettings tls, string region)
+    {
+        (string Name, string Value)[] files = [("CertFile", tls.CertFile), ("KeyFile", tls.KeyFile), ("CaFile", tls.CaFile)];
+        foreach (var (name, _) in files.Where(file => file.Value.Length > 0))
+        {
+            yield return $"Http:Tls:Directory, Http:Tls:{name}: both are set. Name either the folder or the files.";
+        }
+
+        // The region is also a part of the files' names.
+        if (region.Length > 0 && Uri.CheckHostName($"server.{region}.nomad") is not UriHostNameType.Dns)
+        {
+            yield return $"Agent:Region: '{region}' cannot be a part of the host name in a certificate of Http:Tls:Directory. "
+                + "Use letters, digits and hyphens.";
+        }
+    }
 }

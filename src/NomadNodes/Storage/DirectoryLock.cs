@@ -88,7 +88,8 @@ internal sealed class DirectoryLock : IDisposable
         }
     }
 
-    private static bool IsHeldByAnother(IOException e)
+    /// <summary>Gets whether a file could not be opened because it is open exclusively.</summary>
+    internal static bool IsHeldByAnother(IOException e)
     {
         const int WindowsSharingViolation = unchecked((int)0x80070020);
         const int LinuxWouldBlock = 11;

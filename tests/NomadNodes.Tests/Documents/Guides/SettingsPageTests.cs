@@ -25,11 +25,10 @@ public sealed class SettingsPageTests : IDisposable
         Assert.Equal(port, agent.Address.Port);
     }
 
-    [ToolsFact("sh", "openssl", "curl")]
+    [ToolsFact("sh", "curl")]
     public async Task HttpsExample_GetsTheResponseOnThePage()
     {
-        await _terminal.RunAsync(Page.BlockWith("openssl ").Text);
-        using var agent = await StartAsync(Page.BlockWith("--Http:Tls:CertFile"));
+        using var agent = await StartAsync(Page.BlockWith("--Http:Tls:Directory"));
         var request = Page.BlockWith("curl ");
 
         var output = await _terminal.RunAsync($"{request.Text.TrimEnd()} --noproxy '*' --connect-to ::127.0.0.1:{agent.Address.Port}");

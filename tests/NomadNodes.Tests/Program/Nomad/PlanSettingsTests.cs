@@ -154,7 +154,7 @@ public sealed class PlanSettingsTests : IDisposable
     [InlineData(
         "-dev",
         "tls { http = true cert_file = \"FILE\" key_file = \"FILE\" verify_https_client = true }",
-        "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile.")]
+        "Http:Tls:VerifyClient: needs Http:Tls:CertFile and Http:Tls:CaFile. Or set Http:Tls:Directory instead of them.")]
     public void WrongValue_IsAnErrorOfTheSetting(string flags, string file, string? error)
     {
         var (_, errors) = Read(flags, file);
