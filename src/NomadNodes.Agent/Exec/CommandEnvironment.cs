@@ -1,5 +1,7 @@
 using NomadNodes.Acl;
 using NomadNodes.Hosting;
+using NomadNodes.Http;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Cli.Exec;
@@ -11,6 +13,7 @@ internal static class CommandEnvironment
         ["NOMAD_CACERT", "NOMAD_CAPATH", "NOMAD_CLIENT_CERT", "NOMAD_CLIENT_KEY", "NOMAD_TLS_SERVER_NAME", "NOMAD_SKIP_VERIFY"];
 
     /// <summary>Returns the changes of the environment. Null removes a variable.</summary>
+    /// <exception cref="SettingsException">The server verifies clients, and its folder has no certificate for one.</exception>
     public static async Task<Dictionary<string, string?>> CreateAsync(ServerApp server)
     {
         var address = server.Cluster.Get<ServerAddress>().Callable;
@@ -32,11 +35,11 @@ internal static class CommandEnvironment
             changes["NOMAD_NAMESPACE"] = null;
         }
 
-        if (address.Scheme != Uri.UriSchemeHttps)
+        if (FindTlsVariables(server.Settings, address) is { } tls)
         {
             foreach (var tlsName in TlsNames)
             {
-                changes[tlsName] = null;
+                changes[tlsName] = tls.GetValueOrDefault(tlsName);
             }
         }
 
@@ -46,6 +49,26 @@ internal static class CommandEnvironment
     /// <summary>Gets the names of the inherited variables that the changes remove.</summary>
     public static List<string> RemovedBy(Dictionary<string, string?> changes) =>
         [.. changes.Keys.Where(name => changes[name] is null && Inherited(name) is not null).Order(StringComparer.Ordinal)];
+
+    /// <summary>Returns null for a server with the user's own files, because only the user knows what its clients need.</summary>
+    private static OrderedDictionary<string, string>? FindTlsVariables(ServerSettings settings, Uri address)
+    {
+        if (TlsFolder.Of(settings) is not { } files)
+        {
+            return address.Scheme == Uri.UriSchemeHttps ? null : [];
+        }
+
+        if (settings.Http.Tls.VerifyClient && files.FindMissingClientFiles() is [_, ..] missing)
+        {
+            throw new SettingsException(
+            [
+                $"Http:Tls:Directory: '{files.Folder}' lacks {string.Join(", ", missing.Select(Path.GetFileName))}. With "
+                    + "Http:Tls:VerifyClient, the command needs a client's certificate and key, as from nomad tls cert create -cli.",
+            ]);
+        }
+
+        return files.ClientVariables(address);
+    }
 
     private static string? Inherited(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 

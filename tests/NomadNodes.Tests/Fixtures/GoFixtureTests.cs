@@ -29,6 +29,9 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     public Task ServerOfExec_IsUsed_WithAControlTokenAndTls() => RunUnderExecWithATokenAndTlsAsync();
 
     [ToolsFact("go")]
+    public Task ServerOfExec_IsUsed_WithGeneratedCertificates() => RunUnderExecWithGeneratedCertificatesAsync();
+
+    [ToolsFact("go")]
     public Task ServerOfExec_IsUsed_WithAServerNameAndACaFolder() => RunUnderExecWithAServerNameAndACaFolderAsync();
 
     [ToolsFact("go")]

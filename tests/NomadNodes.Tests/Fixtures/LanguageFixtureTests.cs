@@ -107,6 +107,15 @@ public abstract class LanguageFixtureTests : IDisposable
         AssertFailures(output);
     }
 
+    protected async Task RunUnderExecWithGeneratedCertificatesAsync()
+    {
+        string[] exec = [.. _directory.Program, "exec", "--Http:Tls:Directory", "certs", "--Http:Tls:VerifyClient", "true", "--"];
+
+        var (_, output) = await RunAsync(UserEnvironment.WithoutProgram(), exec);
+
+        AssertFailures(output);
+    }
+
     protected async Task RunUnderExecWithAServerNameAndACaFolderAsync()
     {
         using var pki = new TestPki();

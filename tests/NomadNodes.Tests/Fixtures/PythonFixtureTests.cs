@@ -30,6 +30,9 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     public Task ServerOfExec_IsUsed_WithAControlTokenAndTls() => RunUnderExecWithATokenAndTlsAsync();
 
     [ToolsFact("pytest")]
+    public Task ServerOfExec_IsUsed_WithGeneratedCertificates() => RunUnderExecWithGeneratedCertificatesAsync();
+
+    [ToolsFact("pytest")]
     public Task ServerOfExec_IsUsed_WithAServerNameAndACaFolder() => RunUnderExecWithAServerNameAndACaFolderAsync();
 
     [ToolsFact("pytest")]
