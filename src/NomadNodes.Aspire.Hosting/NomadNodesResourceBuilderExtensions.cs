@@ -78,8 +78,8 @@ public static class NomadNodesResourceBuilderExtensions
     }
 
     /// <summary>
-    /// Sets the environment variables with which Nomad's clients find the server: NOMAD_ADDR, and NOMAD_TOKEN and NOMAD_REGION if they have
-    /// a value. They are not set in a deployment, where the service uses a real cluster.
+    /// Sets the environment variables with which Nomad's clients find the server: NOMAD_ADDR and the others of
+    /// <see cref="NomadServer.EnvironmentVariables"/>. They are not set in a deployment, where the service uses a real cluster.
     /// </summary>
     /// <remarks>
     /// Use it for services that run on the machine of the AppHost. It is not tested with containers, which may not reach the server.

@@ -8,8 +8,8 @@ namespace NomadNodes.Testing;
 public static class WebApplicationFactoryExtensions
 {
     /// <summary>
-    /// Creates a factory whose service uses a Nomad server. The service gets the configuration values NOMAD_ADDR, NOMAD_TOKEN and
-    /// NOMAD_REGION. If the server was started with a <see cref="TimeProvider"/>, the service gets the same one from its services.
+    /// Creates a factory whose service uses a Nomad server. The service gets <see cref="NomadServer.EnvironmentVariables"/>, such as
+    /// NOMAD_ADDR, as configuration values. If the server was started with a <see cref="TimeProvider"/>, the service gets the same one.
     /// Its requests to the address in the environment variable NOMAD_ADDR fail: see <see cref="NomadServer.RefuseInheritedAddress"/>.
     /// </summary>
     /// <remarks>
@@ -25,8 +25,8 @@ public static class WebApplicationFactoryExtensions
         where TEntryPoint : class => factory.WithNomad(nomad, useClock: false, token);
 
     /// <summary>
-    /// Creates a factory whose service uses a Nomad server, and optionally its clock. The service gets the configuration values
-    /// NOMAD_ADDR, NOMAD_TOKEN and NOMAD_REGION.
+    /// Creates a factory whose service uses a Nomad server, and optionally its clock. The service gets
+    /// <see cref="NomadServer.EnvironmentVariables"/>, such as NOMAD_ADDR, as configuration values.
     /// </summary>
     /// <remarks>
     /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,

@@ -54,9 +54,10 @@ public sealed class NomadServer : IAsyncDisposable
 
     /// <summary>
     /// Gets the environment variables with which a process uses this server as its Nomad server: NOMAD_ADDR, and NOMAD_TOKEN and
-    /// NOMAD_REGION if they have a value.
+    /// NOMAD_REGION if they have a value. With <see cref="NomadServerOptions.MutualTls"/> or the setting <c>Http:Tls:Directory</c>, it also
+    /// has NOMAD_CACERT, NOMAD_CLIENT_CERT and NOMAD_CLIENT_KEY, and NOMAD_TLS_SERVER_NAME if the certificate does not name the address.
     /// </summary>
-    public IReadOnlyDictionary<string, string> EnvironmentVariables => NomadEnvironment.Of(Address, Token, Region);
+    public IReadOnlyDictionary<string, string> EnvironmentVariables => NomadEnvironment.Of(_link.Target, Token, Region);
 
     /// <summary>
     /// Gets the provider that decides the cluster's time (<see cref="NomadServerOptions.TimeProvider"/>), or null if there is none. The

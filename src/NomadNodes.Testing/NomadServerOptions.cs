@@ -1,4 +1,5 @@
 using NomadNodes.Settings;
+using NomadNodes.Testing.Control;
 
 namespace NomadNodes.Testing;
 
@@ -21,6 +22,13 @@ public sealed class NomadServerOptions
     /// generated secret if it has none.
     /// </summary>
     public string? Token { get; set; }
+
+    /// <summary>
+    /// Gets or sets whether the server uses HTTPS and requires client certificates. It creates the certificates, and
+    /// <see cref="NomadServer.EnvironmentVariables"/> has their paths. The servers of a process and a region share them in a temporary
+    /// folder, which is removed when the process exits. The default is false.
+    /// </summary>
+    public bool MutualTls { get; set; }
 
     /// <summary>Gets or sets how the cluster's time passes. The default is <see cref="ClockMode.Real"/>.</summary>
     public ClockMode Clock { get; set; } = ClockMode.Real;
@@ -200,8 +208,24 @@ public sealed class NomadServerOptions
             Log = new LogSettings { Level = Log is null ? LogDetail.Off : LogLevel },
         };
         settings = settings with { NomadVersion = NomadVersion ?? settings.NomadVersion };
-        return Adjust is null ? settings : Adjust(settings);
+        if (!MutualTls)
+        {
+            return Adjusted(settings);
+        }
+
+        // Adjust can change the TLS settings, and also the region, on which the folder depends.
+        var secured = WithTemporaryFolder(settings with { Http = settings.Http with { Tls = new TlsSettings { VerifyClient = true } } });
+        var adjusted = Adjusted(secured);
+        return adjusted.Http.Tls.Directory == secured.Http.Tls.Directory ? WithTemporaryFolder(adjusted) : adjusted;
     }
+
+    private static ServerSettings WithTemporaryFolder(ServerSettings settings)
+    {
+        var tls = settings.Http.Tls with { Directory = TemporaryCertificates.FolderOf(settings.Agent.Region) };
+        return settings with { Http = settings.Http with { Tls = tls } };
+    }
+
+    private ServerSettings Adjusted(ServerSettings settings) => Adjust is null ? settings : Adjust(settings);
 
     private ClockSettings ClockSettings()
     {

@@ -8,7 +8,9 @@ var culture = CultureInfo.GetCultureInfo(args[0], predefinedOnly: true);
 CultureInfo.DefaultThreadCurrentCulture = culture;
 CultureInfo.DefaultThreadCurrentUICulture = culture;
 
-await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.SimulationSeed) = (ClockMode.Manual, 1));
+await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.SimulationSeed, o.MutualTls) = (ClockMode.Manual, 1, true));
+// The path differs in each run, so it is not a part of the output.
+await Console.Error.WriteAsync(nomad.EnvironmentVariables["NOMAD_CACERT"]);
 using var http = nomad.CreateClient();
 await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(1.5));
 Console.WriteLine($"Uptime: {JsonNode.Parse(await http.GetStringAsync("/_emulator"))?["Uptime"]}");

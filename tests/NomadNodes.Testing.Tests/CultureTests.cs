@@ -7,7 +7,7 @@ namespace NomadNodes.Testing.Tests;
 [Trait("Suite", "Full")]
 public sealed class CultureTests
 {
-    private static readonly Lazy<Task<string>> Invariant = new(() => RunAsync(culture: ""));
+    private static readonly Lazy<Task<(string Output, string CaFile)>> Invariant = new(() => RunAsync(culture: ""));
 
     [IcuTheory]
     [InlineData("ar-SA")]
@@ -15,14 +15,23 @@ public sealed class CultureTests
     [InlineData("fi-FI")]
     public async Task Results_AreThoseOfTheInvariantCulture(string culture)
     {
-        var output = await RunAsync(culture);
+        var (output, _) = await RunAsync(culture);
 
-        Assert.Equal(await Invariant.Value, output);
+        Assert.Equal((await Invariant.Value).Output, output);
         string[] parts = ["Uptime: 1.5s", "last drain complete", "got -5", "The sweep has failed.", "The test keeps its culture: True"];
         Assert.All(parts, part => Assert.Contains(part, output, StringComparison.Ordinal));
     }
 
-    private static async Task<string> RunAsync(string culture)
+    [Fact]
+    public async Task TemporaryCertificates_AreRemovedAtTheExit()
+    {
+        var root = new FileInfo((await Invariant.Value).CaFile).Directory!.Parent!;
+
+        Assert.StartsWith("nomadnodes-certificates-", root.Name, StringComparison.Ordinal);
+        Assert.False(root.Exists);
+    }
+
+    private static async Task<(string Output, string CaFile)> RunAsync(string culture)
     {
         string[] args = ["exec", Path.Combine(AppContext.BaseDirectory, "NomadNodes.CultureRun.dll"), culture];
         using var process = Process.Start(new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
@@ -41,7 +50,7 @@ public sealed class CultureTests
         }
 
         Assert.True(process.ExitCode == 0, await errors);
-        return await output;
+        return (await output, await errors);
     }
 
     [AttributeUsage(AttributeTargets.Method)]

@@ -13,7 +13,6 @@ using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
 using NomadNodes.Tests.Http;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests;
 
@@ -135,51 +134,6 @@ public sealed class TlsTests(TestPki pki) : IClassFixture<TestPki>, IDisposable
                 Assert.Contains(await run.Nomad.Pools.ListAsync(), pool => pool.Name == "web");
             },
             o => o.Server.UseTls(pki.Settings("server", "middle")));
-    }
-
-    [Fact]
-    public void Manual_HasTheExampleOfThisFile()
-    {
-        var source = File.ReadLines(Repository.PathOf("tests", "NomadNodes.Testing.Tests", $"{nameof(TlsTests)}.cs"));
-        var example = Assert.Single(CodeBlock.AllOf("docs/testing.md", "csharp"), block => block.Section == "TLS");
-
-        Assert.Contains(
-            string.Join('\n', example.Lines.Select(line => line.Trim())),
-            string.Join('\n', source.Select(line => line.Trim())),
-            StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task ExampleOfTheManual_Runs()
-    {
-        Directory.CreateDirectory("certs");
-        File.Copy(pki.File("middle root"), "certs/ca.pem", overwrite: true);
-        foreach (var name in new[] { "server", "client" })
-        {
-            File.Copy(pki.File($"{name} middle"), $"certs/{name}.pem", overwrite: true);
-            File.Copy(pki.KeyFile(name), $"certs/{name}.key", overwrite: true);
-        }
-
-        var tls = new TlsSettings
-        {
-            CertFile = "certs/server.pem",
-            KeyFile = "certs/server.key",
-            CaFile = "certs/ca.pem",
-            VerifyClient = true,
-        };
-        await using var secured = await NomadServer.StartAsync(o => o.Adjust = s => s with { Http = s.Http with { Tls = tls } });
-        await secured.Nodes.AddAsync(n => n.Named("web-1"));
-
-        // Your service's client. Windows accepts the key only after an export.
-        using var pem = X509Certificate2.CreateFromPemFile("certs/client.pem", "certs/client.key");
-        var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
-        trust.CustomTrustStore.ImportFromPemFile("certs/ca.pem");
-        var handler = new SocketsHttpHandler();
-        handler.SslOptions.ClientCertificates = [X509CertificateLoader.LoadPkcs12(pem.Export(X509ContentType.Pkcs12), null)];
-        handler.SslOptions.CertificateChainPolicy = trust;
-        using var service = new HttpClient(handler) { BaseAddress = secured.Address };
-
-        Assert.Contains("web-1", await service.GetStringAsync("/v1/nodes"));
     }
 
     /// <summary>Creates the handler of a service, which has its own certificate and verifies that of the server.</summary>

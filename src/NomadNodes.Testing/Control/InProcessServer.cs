@@ -1,3 +1,5 @@
+using NomadNodes.Http;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Starts servers in the current process.</summary>
@@ -33,7 +35,8 @@ internal static class InProcessServer
         return new LinkTarget(address, ControlToken: token.Length == 0 ? null : token)
         {
             IsInProcess = true,
-            Tls = address.Scheme == Uri.UriSchemeHttps ? LinkTls.ForOwnServer(address, app.Settings.Http.Tls) : null,
+            Tls = address.Scheme == Uri.UriSchemeHttps ? LinkTls.ForOwnServer(address, TlsFolder.Resolve(app.Settings)) : null,
+            ClientVariables = TlsFolder.Of(app.Settings)?.ClientVariables(address) ?? [],
         };
     }
 }

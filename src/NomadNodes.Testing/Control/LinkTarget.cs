@@ -16,6 +16,9 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
     /// <summary>Gets what makes the connections, or null if the server has no TLS.</summary>
     public LinkTls? Tls { get; init; }
 
+    /// <summary>Gets the variables for TLS of a client, if the server is in this process and has a folder of certificates.</summary>
+    public IEnumerable<KeyValuePair<string, string>> ClientVariables { get; init; } = [];
+
     public const string TokenHeader = "X-Nomad-Token";
 
     public const string ControlTokenHeader = "X-Emulator-Token";
