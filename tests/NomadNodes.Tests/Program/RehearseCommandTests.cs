@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Cli.Rehearse;
 using NomadNodes.Tests.Emulator.Rehearsals;
 using NomadNodes.Tests.Processes;
@@ -55,6 +56,7 @@ public sealed class RehearseCommandTests : IDisposable
     [InlineData("Seed: .*no-such.json", "--seed", "no-such.json", "--drain", "Name == a")]
     [InlineData("Seed: ", "--seed=", "--drain", "Name == a")]
     [InlineData("^Filter: ", "--seed", "empty", "--drain", "Name == a")]
+    [InlineData("^--drain: .* Join the filters with 'or'", "--seed=demo", "--drain", "Name == a", "-drain=Name == b")]
     [InlineData("^Deadline: 'soon'", "--seed=demo", "--drain=Name == a", "--deadline=soon")]
     [InlineData("^--runs: 'many' .* from 1 to 100", "--seed=demo", "--drain=Name == a", "--runs=many")]
     [InlineData("^--runs: '101'", "--seed=demo", "--drain=Name == a", "--runs=101")]
@@ -127,6 +129,21 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.Contains("Only system jobs of the selected nodes were lost. To leave them running, use --ignore-system.", output);
     }
 
+    [Theory]
+    [InlineData("Status == ready", 0)]
+    [InlineData("Name == none", 1)]
+    public async Task MisspelledFieldOfTheSeed_IsNamed(string filter, int expected)
+    {
+        var file = Path.Combine(_directory.Path, "cluster.json");
+        await File.WriteAllTextAsync(file, """{"Fill": true, "Nodes": [{"Name": "a", "Status": "ready", "NodeClas": "old"}]}""");
+
+        var (code, output, errors) = await RunAsync("--seed", file, "--drain", filter, "--runs", "1", "--json");
+
+        Assert.Equal(expected, code);
+        Assert.Matches(@"\Anomadnodes: warning: Seed .*NodeClas.* Did you mean NodeClass\?", errors);
+        Assert.DoesNotContain("NodeClas", output, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task EmptyTable_IsExplained()
     {
@@ -135,6 +152,16 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.Equal(0, code);
         Assert.Contains("No allocations run on the selected nodes.", output);
         Assert.Contains(@"already waiting before the drain: big\u001b.", output);
+    }
+
+    [Theory]
+    [InlineData("system", true)]
+    [InlineData("service", false)]
+    public async Task Json_SaysWhetherAGroupStaysBelow(string type, bool expected)
+    {
+        var (_, output) = await RehearseAsync(new RehearsalSeed("ab").Job("work", "a", type: type).Json, "--runs", "1", "--json");
+
+        Assert.Equal(expected, JsonNode.Parse(output)!["Jobs"]![0]!["StaysBelow"]!.GetValue<bool>());
     }
 
     [Fact]
