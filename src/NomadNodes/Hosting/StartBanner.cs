@@ -1,3 +1,4 @@
+using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -25,10 +26,16 @@ public static class StartBanner
             lines.Add($"  listens  on all addresses of this machine ({app.Address.Host})");
         }
 
+        if (TlsFolder.Of(settings) is { } files)
+        {
+            lines.AddRange(files.ClientVariables(app.ClientAddress)
+                .Select((variable, index) => $"  {(index == 0 ? "clients" : ""),-7}  {variable.Key}={variable.Value}"));
+        }
+
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
         {
             lines.Add(
-                $"  version  Nomad {older.Label} for nodes, their allocations and node pools; "
+                $"  version  Nomad {older.Label} for nodes, node pools and scheduling; "
                 + $"{EmulatedVersion.DefaultText} for everything else");
         }
 
