@@ -83,6 +83,21 @@ public sealed class CanaryTests
         Assert.InRange(allocs[1].Count(), 2, 10);
     }
 
+    [Theory]
+    [InlineData(100)]
+    [InlineData(900)]
+    public async Task FailedCanary_StopsNoOldAllocation_WhenTheNextVersionComes(int seconds)
+    {
+        const string Update = """ "Update": {"Canary": 1} """;
+        await using var cluster = await StartAsync(Update, """ "Config": {"run_for": "15s", "exit_code": 1} """);
+        await cluster.AdvanceAsync(seconds);
+
+        await cluster.RegisterAsync(""" "Count": 3,""" + Update, task: """ "Env": {"V": "2"} """);
+        await cluster.AdvanceAsync(60);
+
+        Assert.Equal([0UL, 0, 0, 2], cluster.Live.Select(alloc => alloc.Job!.Version).Order().AsEnumerable());
+    }
+
     private static async Task<LiveCluster> StartAsync(string group, string newTask = """ "Env": {"V": "1"} """)
     {
         var cluster = await LiveCluster.StartAsync(nodes: 1, new() { UseJobTimes = true });

@@ -21,15 +21,12 @@ internal sealed class GroupStops(EvaluationRun run, TaskGroup group, GroupAllocs
         StopSurplus();
     }
 
+    /// <summary>A failed one stops too. Otherwise, it would count towards the group, and a running allocation would be surplus.</summary>
     private void StopStaleCanaries()
     {
-        foreach (var alloc in allocs.Kept.ToList())
+        List<Allocation> candidates = [.. allocs.Kept, .. allocs.RescheduleNow, .. allocs.RescheduleLater];
+        foreach (var alloc in candidates.FindAll(alloc => CanaryRules.IsStale(alloc, deployments, run.State)))
         {
-            if (!CanaryRules.IsStale(alloc, deployments, run.State))
-            {
-                continue;
-            }
-
             Stop(alloc);
         }
     }

@@ -82,9 +82,9 @@ internal sealed class GroupUpdate(
             RequestCanaries(canaries, names);
         }
 
-        foreach (var alloc in _outdated.Take(replaced))
+        // Nomad: a failed allocation has its turn by its name, like the others. Until then, it is still rescheduled.
+        foreach (var alloc in _outdated.OrderBy(alloc => NameIndex.Of(alloc.Name)).Take(replaced))
         {
-            // Nomad: a failed allocation whose turn has not come is still rescheduled.
             allocs.RescheduleLater.Remove(alloc);
             Requests.Add(new PlacementRequest(alloc.Name, group) { Previous = alloc, ReplacesPrevious = true });
         }

@@ -70,6 +70,28 @@ public sealed class WaitingWorkTests
         Assert.Single(await RunningAsync(server, "web"));
     }
 
+    /// <summary>An allocation that fails in a deployment has no follow-up evaluation, but keeps its place in the next update.</summary>
+    [Fact]
+    public async Task FailedWork_HasItsTurnInAnUpdate_ByItsName()
+    {
+        await using var server = await StartAsync();
+        await AddNodeAsync(server, members: Disk);
+        await RunAsync(server, "web", "service", Large + """ "Count": 3, """);
+        await AddNodeAsync(server, TestServer.OtherId, Disk);
+        await AdvanceAsync(server, "1m");
+        await FailAsync(server);
+        await AdvanceAsync(server, "5s");
+
+        await server.SendOkAsync("PUT", "/v1/jobs", $$"""
+            {"Job": {"ID": "web", "Meta": {"version": "2"},
+             "TaskGroups": [{ {{Large}} "Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker"}]}]} }
+            """);
+        await AdvanceAsync(server, "1ms");
+
+        var second = Assert.Single(await RunningAsync(server, "web"), alloc => alloc.GetProperty("Name").GetString() == "web.g[1]");
+        Assert.Equal("run", second.GetProperty("DesiredStatus").GetString());
+    }
+
     private static async Task<TestServer> StartFullAsync()
     {
         var server = await StartAsync();
@@ -80,6 +102,6 @@ public sealed class WaitingWorkTests
         return server;
     }
 
-    private static Task FailAsync(TestServer server) => server.SendOkAsync(
+    private static async Task FailAsync(TestServer server) => await server.SendOkAsync(
         "PUT", $"/_emulator/node/{TestServer.NodeId}/client", """{"Step": "set", "Job": "web", "ClientStatus": "failed"}""");
 }
