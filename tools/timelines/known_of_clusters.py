@@ -47,6 +47,19 @@ def race_for_room(found: Difference) -> bool:
     )
 
 
+def update_stops_replaced_unknown_work(found: Difference) -> bool:
+    """Unknown allocations of a disconnected node: an update in Nomad can stop one that was replaced, so its node goes down."""
+    real, ours = (JobView.of(view, found.step.job).allocs for view in (found.real, found.ours))
+    stopped, kept = beyond(real, ours), beyond(ours, real)
+    allowed = {f"{found.step.job} allocs", f"{found.step.job} deployments", *(alloc.node + " node" for alloc in kept)}
+    return (
+        found.step.action in ("update", "crash")
+        and set(found.keys) <= allowed
+        and {(alloc.desired, alloc.client) for alloc in kept} == {("run", "unknown")}
+        and [alloc._replace(desired="stop", healthy=False) for alloc in kept] == stopped
+    )
+
+
 def drain_of(view: View, name: str) -> str:
     node = nodes_of(view).get(name)
     return node.drain if node else ""
@@ -56,4 +69,9 @@ def places_of(jobs: list[JobView]) -> list[str]:
     return sorted(alloc.node for job in jobs for alloc in job.allocs if alloc.is_live)
 
 
-KNOWN_OF_CLUSTERS: list[Callable[[Difference], bool]] = [forced_drain_beside_another, drain_misses_the_end, race_for_room]
+KNOWN_OF_CLUSTERS: list[Callable[[Difference], bool]] = [
+    forced_drain_beside_another,
+    drain_misses_the_end,
+    race_for_room,
+    update_stops_replaced_unknown_work,
+]

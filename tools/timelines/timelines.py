@@ -13,7 +13,7 @@ Each timeline then gets a real server of its own, in real time, with played clie
 After each step, at an instant with no change for 3 s before and after it, these are compared: the status of the request; the nodes;
 and each job's status, version, count, Stable, summary, allocations, deployments, and whether it has a blocked evaluation.
 The first difference counts only if two more real servers repeat all results up to there, neither was late, and NomadNodes repeats
-its own in six more plays. Otherwise it is unsettled. It is known if a rule of known_of_jobs.py or known_of_clusters.py recognizes it.
+its own in six more plays. Otherwise it is unsettled. It is known if a rule of a file known_of_*.py recognizes it.
 
 Limits
 * The played clients follow the same rules as the simulated ones, so the tool judges the server, and not the clients.
@@ -88,7 +88,7 @@ def show(verdict: Verdict, is_verbose: bool) -> None:
 
 def main() -> int:
     options = read_options()
-    version = checked_version(oldest="1.11")
+    version = checked_version(oldest="1.11", program=options.program)
     kinds: Counter[str] = Counter()
     for verdict in verdicts_of(options, version):
         kinds[verdict.kind] += 1

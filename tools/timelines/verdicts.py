@@ -8,7 +8,9 @@ from typing import Literal, NamedTuple
 from drawing import MORE_VARIANTS, certain_steps, draw
 from emulated_player import EmulatedPlayer
 from known_of_clusters import KNOWN_OF_CLUSTERS
+from known_of_failed_work import KNOWN_OF_FAILED_WORK
 from known_of_jobs import KNOWN_OF_JOBS
+from known_of_unknown_work import KNOWN_OF_UNKNOWN_WORK
 from real_player import Play
 from real_plays import PlayFailed, RealPlays, result_of
 from timeline_parts import Timeline
@@ -91,5 +93,6 @@ def known_rule(difference: Difference) -> str | None:
     names = [rule.__name__ for rule in KNOWN_OF_CLUSTERS if rule(difference)]
     for job in difference.timeline.jobs:
         if all(key.startswith(job + " ") for key in difference.keys):
-            names += [rule.__name__ for rule in KNOWN_OF_JOBS if rule(JobDifference(difference, job))]
+            found = JobDifference(difference, job)
+            names += [rule.__name__ for rule in KNOWN_OF_JOBS + KNOWN_OF_FAILED_WORK + KNOWN_OF_UNKNOWN_WORK if rule(found)]
     return names[0] if names else None

@@ -1,6 +1,7 @@
 """The first difference of a timeline, in the forms that the rules for known differences read."""
 
 from collections import Counter
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple, TypeVar
 
@@ -58,6 +59,15 @@ class JobView(NamedTuple):
     def live(self) -> int:
         return self.number("run", "pending", "running")
 
+    @property
+    def failed(self) -> int:
+        return sum(alloc.awaits_reschedule for alloc in self.allocs)
+
+    @property
+    def total(self) -> int:
+        """The DesiredTotal of the latest deployment."""
+        return self.deployments[-1].total if self.deployments else 0
+
 
 class JobDifference:
     """A difference that concerns only one job."""
@@ -75,6 +85,11 @@ class JobDifference:
         self.ours = JobView.of(whole.ours, name)
         self.only_real = beyond(self.real.allocs, self.ours.allocs)
         self.only_ours = beyond(self.ours.allocs, self.real.allocs)
+
+    def differs_in_deployments_by(self, form: Callable[[Deployment, Deployment], bool]) -> bool:
+        """Whether both servers have as many deployments, and each real one equals ours, or differs from it in this form."""
+        real, ours = self.real.deployments, self.ours.deployments
+        return len(real) == len(ours) and all(one == other or form(one, other) for one, other in zip(real, ours, strict=True))
 
 
 def beyond(items: list[Item], others: list[Item]) -> list[Item]:

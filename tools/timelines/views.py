@@ -40,6 +40,10 @@ class Alloc(NamedTuple):
     def is_live(self) -> bool:
         return self.desired == "run" and self.client in ("pending", "running")
 
+    @property
+    def awaits_reschedule(self) -> bool:
+        return self.desired == "run" and self.client == "failed"
+
 
 class Deployment(NamedTuple):
     version: int

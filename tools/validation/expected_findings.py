@@ -6,7 +6,6 @@ import re
 EXPECTED = [
     ("^warning: .* => only ours: [^;]*shutdown_delay set$", "2.0 warns, see the recording check-warnings"),
     ("^strict: .* does not allow max_run_duration$", "1.11.3 lacks the field, see the recording check-job-type-blocks"),
-    ("^strict: .* must have at least one main task$", "2.0 rejects it, see the recording check-tasks"),
     (r"^strict: .* cores value \(-1\) cannot be negative$", "2.0 rejects it, see the recording check-resources"),
     (r'^message: policy: Name="a\\u0000b"', "rejected requests: %00 in a path"),
     ("^lax: .*(Consul cluster|partition|[Ss]ecret|CSIPluginConfig|Action |Hostname|CNI|collision|Connect proxy)", "jobs: not validated"),

@@ -1,0 +1,78 @@
+"""Recognizes the differences of a job with unknown or lost allocations that docs/compatibility.md names.
+
+The docstring of each rule names its row. A rule checks both the situation and the form of its difference, because a wide rule hides faults.
+"""
+
+from collections.abc import Callable
+
+from view_differences import JobDifference
+
+
+def unknown_work_and_later_room(found: JobDifference) -> bool:
+    """Unknown allocations of a disconnected node: Nomad places nothing when room appears later."""
+    had_waited = found.before.is_blocked and found.before.number("run", "unknown") > 0
+    still_waits = found.real.number("run", "unknown") > 0 and not found.only_real
+    return found.job.type == "service" and had_waited and still_waits and found.ours.live > found.real.live
+
+
+def replaced_unknown_work_counts(found: JobDifference) -> bool:
+    """Unknown allocations of a disconnected node: Nomad counts them, so fewer run after a scale-up or another loss."""
+    unknown = found.before.number("run", "unknown")
+    count = found.before.stored.count if found.before.stored else 0
+    was_replaced = found.job.type == "service" and unknown > 0 and found.before.live + unknown > count
+    needs_more = found.action in ("lose", "fail") or (found.action == "scale" and (found.step.count or 0) > count)
+    return was_replaced and needs_more and found.real.live + found.real.queued < found.ours.live + found.ours.queued
+
+
+def unknown_work_is_queued_less(found: JobDifference) -> bool:
+    """Unknown allocations of a disconnected node: Nomad places nothing later, and so does not count them as queued."""
+    missing = found.ours.queued - found.real.queued
+    return found.job.type == "service" and found.parts == {"summary"} and 0 < missing <= found.real.number("run", "unknown")
+
+
+def updated_unknown_work_is_not_replaced(found: JobDifference) -> bool:
+    """Unknown allocations of a disconnected node: Nomad does not replace one that a scale has updated in place."""
+    return (
+        found.job.type == "service"
+        and found.action == "scale"
+        and not found.only_real
+        and all(alloc.is_live for alloc in found.only_ours)
+        and 0 < len(found.only_ours) <= found.real.number("run", "unknown")
+    )
+
+
+def deployment_waits_for_replaced_unknown_work(found: JobDifference) -> bool:
+    """Unknown allocations of a disconnected node: Nomad's DesiredTotal includes those that were replaced, so fewer can run."""
+    unknown = max(side.number("run", "unknown") for side in (found.before, found.real))
+    is_new = len(found.real.deployments) == len(found.ours.deployments) > len(found.before.deployments)
+    excess = found.real.total - found.ours.total
+    return found.job.type == "service" and is_new and 0 < excess <= unknown and 0 <= found.ours.live - found.real.live <= excess
+
+
+def health_of_returning_system_work(found: JobDifference) -> bool:
+    """The health of an allocation whose node returns: Nomad forgets that of a system job."""
+    return (
+        found.job.type == "system"
+        and found.action == "return"
+        and found.parts == {"allocs"}
+        and all(alloc.node == found.step.node for alloc in found.only_ours)
+        and [alloc._replace(healthy=False) for alloc in found.only_ours] == found.only_real
+    )
+
+
+def health_of_returning_lost_work(found: JobDifference) -> bool:
+    """The health of an allocation whose node returns: in Nomad, a lost one still counts for its deployment."""
+    lost = [alloc.version for alloc in found.before.allocs if (alloc.node, alloc.client) == (found.step.node, "lost")]
+    return found.action == "return" and found.parts == {"deployments"} and found.differs_in_deployments_by(
+        lambda real, ours: real._replace(healthy=ours.healthy) == ours and 0 < real.healthy - ours.healthy <= lost.count(real.version))
+
+
+KNOWN_OF_UNKNOWN_WORK: list[Callable[[JobDifference], bool]] = [
+    unknown_work_and_later_room,
+    replaced_unknown_work_counts,
+    unknown_work_is_queued_less,
+    updated_unknown_work_is_not_replaced,
+    deployment_waits_for_replaced_unknown_work,
+    health_of_returning_system_work,
+    health_of_returning_lost_work,
+]
