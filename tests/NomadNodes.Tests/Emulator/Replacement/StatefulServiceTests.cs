@@ -33,7 +33,7 @@ public sealed class StatefulServiceTests
         // It only counts, and only differences of the count matter.
         typeof(HeartbeatClock),
         // Locks.
-        typeof(StepGate), typeof(ClockDriver),
+        typeof(StepGate), typeof(ClockDriver), typeof(Fleet),
         // Caches that check at each use which snapshot they belong to.
         typeof(Callers),
         // They are set once, at the start of the cluster.
