@@ -5,6 +5,9 @@ namespace NomadNodes.Filtering.Tests.Patterns;
 
 public sealed class PatternTests
 {
+    // Without the loop, the engine would only search for the c.
+    private const string ManyStates = "[ab]*a[ab]{20}c";
+
     public static TheoryData<string, string, string> Matches => CaseFile.ReadTriples("patterns");
 
     public static TheoryData<string, string> Errors => CaseFile.Read("pattern-errors");
@@ -91,10 +94,10 @@ public sealed class PatternTests
     [InlineData('a', true)]
     [InlineData('b', false)]
     public void IsMatch_Finishes_IfAnOrdinaryMatchRunsOutOfTime(char deciding, bool expected) =>
-        Assert.Equal(expected, CompileWithoutTime("a[ab]{20}c").IsMatch($"{RandomLetters(2_000)}{deciding}{RandomLetters(20)}c"));
+        Assert.Equal(expected, CompileWithoutTime(ManyStates).IsMatch($"{RandomLetters(2_000)}{deciding}{RandomLetters(20)}c"));
 
     [Theory]
-    [InlineData("a[ab]{20}c", 100_000)]
+    [InlineData(ManyStates, 100_000)]
     [InlineData("(?:[ab]{0,20}a?){20}c", 200)]
     public void IsMatch_GivesNull_IfACostlyMatchRunsOutOfTime(string pattern, int length) =>
         Assert.Null(CompileWithoutTime(pattern).IsMatch(RandomLetters(length) + "c"));
