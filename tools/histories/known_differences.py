@@ -184,7 +184,7 @@ def scaling_in_a_crowd(change: Change) -> bool:
 
 
 def reschedule_without_room(change: Change) -> bool:
-    """A limit of the tool: its clients report no time of a failure, so each attempt that finds no room starts the delay again."""
+    """A limit of the tool: its clients report no time of a failure, so on Nomad an attempt without room starts the delay again."""
     has_short_delay = change.has_count and change.traits.get("reschedule") in (None, "once")
     return has_short_delay and bool(change.failed) and change.is_queued
 

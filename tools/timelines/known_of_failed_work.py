@@ -45,13 +45,26 @@ def limited_reschedule_without_room(found: JobDifference) -> bool:
     return is_limited and had_waited and (stays_failed or is_queued_less)
 
 
+def further_attempt_of_batch_work(found: JobDifference) -> bool:
+    """A limited reschedule that finds no room: in Nomad, crashing batch work that has waited can get one more attempt."""
+    only_crashes = all(alloc.awaits_reschedule for alloc in found.only_ours)
+    is_pending = found.parts == {"job"} and found.real.stored is not None and found.real.stored.status == "pending"
+    has_more = len(found.only_real) > len(found.only_ours) and all(alloc.client == "failed" for alloc in found.only_real)
+    is_dead_here = found.ours.stored is not None and found.ours.stored.status == "dead"
+    return found.job.type == "batch" and found.action == "crash" and is_dead_here and only_crashes and (is_pending or has_more)
+
+
 def stops_beside_failed_work(found: JobDifference) -> bool:
     """A node that drains or is down, with a failed allocation whose replacement has no room: Nomad stops nothing there."""
-    unusable = {name for name, node in nodes_of(found.whole.real).items() if (node.status, node.eligibility) != ("ready", "eligible")}
-    stuck = unusable & {alloc.node for alloc in found.real.allocs if alloc.awaits_reschedule}
+    stuck = unusable_nodes_with_failed_work(found)
     kept = sorted((alloc.node, alloc.version) for alloc in found.only_real if alloc.node in stuck and alloc.desired == "run")
     stopped = sorted((alloc.node, alloc.version) for alloc in found.only_ours if alloc.desired == "stop")
     return found.real.is_blocked and kept == stopped and 0 < len(kept) == len(found.only_real) == len(found.only_ours)
+
+
+def queue_beside_failed_work(found: JobDifference) -> bool:
+    """A node that drains or is down, with a failed allocation whose replacement has no room: Nomad's next attempt queues fewer."""
+    return found.parts == {"summary"} and 0 < found.real.queued < found.ours.queued and bool(unusable_nodes_with_failed_work(found))
 
 
 def version_of_unplaced_failed_work(found: JobDifference) -> bool:
@@ -73,12 +86,19 @@ def node_beside_failed_work(found: JobDifference) -> bool:
     return found.parts == {"allocs"} and real == ours and has_waited and all(alloc.node in had_failures for alloc in found.only_ours)
 
 
+def unusable_nodes_with_failed_work(found: JobDifference) -> set[str]:
+    unusable = {name for name, node in nodes_of(found.whole.real).items() if (node.status, node.eligibility) != ("ready", "eligible")}
+    return unusable & {alloc.node for alloc in found.real.allocs if alloc.awaits_reschedule}
+
+
 KNOWN_OF_FAILED_WORK: list[Callable[[JobDifference], bool]] = [
     scale_down_beside_failed_work,
     promotion_beside_failed_work,
     failure_on_ineligible_node,
     limited_reschedule_without_room,
+    further_attempt_of_batch_work,
     stops_beside_failed_work,
+    queue_beside_failed_work,
     version_of_unplaced_failed_work,
     node_beside_failed_work,
 ]

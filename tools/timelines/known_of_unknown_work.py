@@ -32,13 +32,12 @@ def unknown_work_is_queued_less(found: JobDifference) -> bool:
 
 def updated_unknown_work_is_not_replaced(found: JobDifference) -> bool:
     """Unknown allocations of a disconnected node: Nomad does not replace one that a scale has updated in place."""
-    return (
-        found.job.type == "service"
-        and found.action == "scale"
-        and not found.only_real
-        and all(alloc.is_live for alloc in found.only_ours)
-        and 0 < len(found.only_ours) <= found.real.number("run", "unknown")
-    )
+    is_replaced_here = not found.only_real and all(alloc.is_live for alloc in found.only_ours)
+    is_updated_there = len(found.only_real) == len(found.only_ours) and all(
+        real.client == ours.client == "unknown" and real.node == ours.node and real.version > ours.version
+        for real, ours in zip(found.only_real, found.only_ours, strict=True))
+    is_within_unknown = 0 < len(found.only_ours) <= found.real.number("run", "unknown")
+    return found.job.type == "service" and found.action == "scale" and is_within_unknown and (is_replaced_here or is_updated_there)
 
 
 def deployment_waits_for_replaced_unknown_work(found: JobDifference) -> bool:

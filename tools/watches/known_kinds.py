@@ -21,7 +21,6 @@ class Known(enum.Enum):
     SERVICE_TOKEN = "rare parameters of lists: the token of a service lacks the namespace"
     SHORTER_ERROR = "rare parameters of lists: the error of /v1/vars is shorter"
     MISSING_PLUGIN = "rare parameters of lists: the index of a missing CSI plugin is not 0"
-    PERMISSION_FOR_SERVICES = "ACLs: the services of an allocation need the permission in its namespace"
     PURGED_SERVICES = "a job that is purged while its machine is off: its services go at once"
     SUMMARIES = "summaries: Nomad's reconciliation rewrites all of them"
     FIELDS_OF_2_0 = "no row: the recordings of 2.0 also have NextEval, and ModifyTime after a change of a deployment's status"

@@ -14,12 +14,6 @@ def kind_of_walk(path: str, query_text: str, real: Walk, ours: Walk) -> Known | 
         real = Walk(*(re.sub(r"-> \w+\.<", "-> <", text) for text in real))
         if real.agrees_with(ours) or (query.get("next_token") == "default." and not ours.by_name):
             return Known.SERVICE_TOKEN
-    if (
-        path == "allocation/{alloc}/services"
-        and "as" in query
-        and (real.by_name, ours.by_name) == ("404 allocation not found", "403 Permission denied")
-    ):
-        return Known.PERMISSION_FOR_SERVICES
     if path == "vars" and real.by_name == ours.by_name + "failed to parse parameters":
         return Known.SHORTER_ERROR
     is_reversed = path in ("vars", "service/api") and query.get("reverse") == "true"
