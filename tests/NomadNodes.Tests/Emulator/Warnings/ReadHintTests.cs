@@ -179,9 +179,12 @@ public sealed class ReadHintTests : WarningTest
     public async Task StaleOwnWrite_IsNoWriteThatWasRefused()
     {
         await Server.SendOkAsync("PUT", "/_emulator/condition", """{"Lagging": true}""");
-        await Server.SendOkAsync("PUT", "/v1/var/other", """{"Items": {"c": "d"}}""");
+        Server.Client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "true");
+        await Server.SendOkAsync("PUT", "/v1/var/a", """{"Items": {"by": "test"}}""");
+        Server.Client.DefaultRequestHeaders.Clear();
 
-        var (refusal, _) = await Server.SendAsync("PUT", "/v1/var/a?cas=1", """{"Items": {"c": "d"}}""");
+        // The conflict has the index of the test's write.
+        var (refusal, _) = await Server.SendAsync("PUT", "/v1/var/a?cas=0", """{"Items": {"by": "service"}}""");
         var (read, _) = await Server.SendAsync("GET", "/v1/var/a?stale");
 
         Assert.Equal((HttpStatusCode.Conflict, HttpStatusCode.NotFound), (refusal, read));

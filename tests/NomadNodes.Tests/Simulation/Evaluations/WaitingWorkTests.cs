@@ -55,19 +55,20 @@ public sealed class WaitingWorkTests
     {
         await using var server = await StartAsync();
         await AddNodeAsync(server, members: Disk);
-        await RunAsync(server, "web", "service", Large + """ "Count": 2, """);
-        await server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/eligibility", """{"Eligibility": "ineligible"}""");
+        await RunAsync(server, "web", "service", Large + """ "Count": 3, """);
         await FailAsync(server);
         await AdvanceAsync(server, "1m");
+        // The second allocation has taken the room. The new version ends the deployment, so the failed one is due.
         await server.SendOkAsync("PUT", "/v1/jobs", $$"""
-            {"Job": {"ID": "web", "TaskGroups": [{ {{Large}} "Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]} }
+            {"Job": {"ID": "web", "TaskGroups": [{ {{Large}} "Name": "g", "Count": 2, "Tasks": [{"Name": "t", "Driver": "docker"}]}]} }
             """);
         await AdvanceAsync(server, "5s");
+        Assert.Single(await RunningAsync(server, "web"));
 
         await AddNodeAsync(server, TestServer.OtherId, Disk);
         await AdvanceAsync(server, "5s");
 
-        Assert.Single(await RunningAsync(server, "web"));
+        Assert.Equal(2, (await RunningAsync(server, "web")).Count);
     }
 
     /// <summary>An allocation that fails in a deployment has no follow-up evaluation, but keeps its place in the next update.</summary>
