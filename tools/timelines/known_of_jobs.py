@@ -46,7 +46,7 @@ def forced_drain_without_room(found: JobDifference) -> bool:
 
 def old_replacement_joins_its_deployment(found: JobDifference) -> bool:
     """The replacement of an old version beside canaries: in Nomad, it counts towards the ended deployment of that version."""
-    has_canaries = any(last.awaits_promotion for last in found.ours.deployments[-1:])
+    has_canaries = any(deployment.awaits_promotion for deployment in found.ours.deployments)
     return has_canaries and found.parts == {"deployments"} and found.differs_in_deployments_by(
         lambda real, ours: real.status == "successful"
         and real._replace(placed=ours.placed, healthy=ours.healthy) == ours
