@@ -29,6 +29,13 @@ def promotion_beside_failed_work(found: JobDifference) -> bool:
     )
 
 
+def replacement_after_promotion(found: JobDifference) -> bool:
+    """A promotion while an old allocation has failed: Nomad stops the canary, and then replaces the failed one."""
+    latest = found.real.stored.version if found.real.stored else 0
+    has_stopped_one = [(alloc.version, alloc.desired, alloc.client) for alloc in found.only_real] == [(latest, "stop", "complete")]
+    return found.job.auto_promote and found.action == "update" and found.before.failed > 0 and has_stopped_one and not found.only_ours
+
+
 def failure_on_ineligible_node(found: JobDifference) -> bool:
     """A task that fails on an ineligible node, before another node joins."""
     closed = {name for name, node in nodes_of(found.whole.real).items() if node.eligibility == "ineligible"}
@@ -94,6 +101,7 @@ def unusable_nodes_with_failed_work(found: JobDifference) -> set[str]:
 KNOWN_OF_FAILED_WORK: list[Callable[[JobDifference], bool]] = [
     scale_down_beside_failed_work,
     promotion_beside_failed_work,
+    replacement_after_promotion,
     failure_on_ineligible_node,
     limited_reschedule_without_room,
     further_attempt_of_batch_work,
