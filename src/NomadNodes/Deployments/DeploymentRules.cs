@@ -76,6 +76,7 @@ internal static class DeploymentRules
             return (DeploymentStatus.UnhealthyDescription, unhealthy.Exists(state => state.AutoRevert));
         }
 
+        // Nomad: a group that has found no room has no deadline, but it counts as a cause. A group with healthy canaries does not.
         var late = (deployment.TaskGroups?.Values ?? [])
             .Where(state => HasNotBegun(state) || (IsShort(state) && HasDeadline(state) && state.RequireProgressBy <= now));
         return (DeploymentStatus.ProgressDeadlineDescription, late.Any(state => state.AutoRevert));
