@@ -34,9 +34,7 @@ public static class StartBanner
 
         if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
         {
-            lines.Add(
-                $"  version  Nomad {older.Label} for nodes, node pools and scheduling; "
-                + $"{EmulatedVersion.DefaultText} for everything else");
+            lines.Add($"  version  Nomad {older.Label} for nodes, node pools and scheduling, and in part for jobs and event streams");
         }
 
         if (FindWarning(settings) is { } warning)
