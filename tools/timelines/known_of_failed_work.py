@@ -5,35 +5,27 @@ The docstring of each rule names its row. A rule checks both the situation and t
 
 from collections.abc import Callable
 
-from view_differences import JobDifference
+from view_differences import JobDifference, beyond
 from views import nodes_of
 
 
 def scale_down_beside_failed_work(found: JobDifference) -> bool:
     """A service that is scaled down while its failed allocations await their reschedule: Nomad keeps them, or its deployment does."""
     before, real, ours = found.before, found.real, found.ours
-    is_lowered = before.stored is not None and ours.stored is not None and ours.stored.count < before.stored.count
+    is_lowered = ours.stored is not None and ours.wanted < before.wanted
     keeps_failed = real.failed > ours.failed and real.live <= ours.live
     counts_failed = real.live == ours.live and 0 < real.total - ours.total <= before.failed
-    return found.job.type == "service" and is_lowered and before.failed > 0 and (keeps_failed or counts_failed)
+    has_replaced_failed = real.live == ours.live and 0 < found.further_stops <= before.failed - real.failed
+    return found.job.type == "service" and is_lowered and before.failed > 0 and (keeps_failed or counts_failed or has_replaced_failed)
 
 
 def promotion_beside_failed_work(found: JobDifference) -> bool:
-    """A promotion while an old allocation has failed."""
-    promoted = [last.version for last in found.ours.deployments[-1:] if not last.awaits_promotion]
-    return (
-        bool(promoted)
-        and (found.action == "promote" or found.job.auto_promote)
-        and any(last.awaits_promotion for last in found.before.deployments[-1:])
-        and any(alloc.version < promoted[0] and (alloc.desired, alloc.client) == ("stop", "failed") for alloc in found.only_ours)
-    )
-
-
-def replacement_after_promotion(found: JobDifference) -> bool:
-    """A promotion while an old allocation has failed: Nomad stops the canary, and then replaces the failed one."""
-    latest = found.real.stored.version if found.real.stored else 0
-    has_stopped_one = [(alloc.version, alloc.desired, alloc.client) for alloc in found.only_real] == [(latest, "stop", "complete")]
-    return found.job.auto_promote and found.action == "update" and found.before.failed > 0 and has_stopped_one and not found.only_ours
+    """A promotion while an old allocation has failed: Nomad stops a running one in its place."""
+    had_canaries = found.action == "update" or any(last.awaits_promotion for last in found.before.deployments[-1:])
+    is_promoted = any(not last.awaits_promotion for last in found.ours.deployments[-1:])
+    has_failed = found.before.failed > 0 or found.action == "fail"
+    promotes = found.action == "promote" or found.job.auto_promote
+    return promotes and had_canaries and is_promoted and has_failed and found.further_stops == 1
 
 
 def failure_on_ineligible_node(found: JobDifference) -> bool:
@@ -43,70 +35,44 @@ def failure_on_ineligible_node(found: JobDifference) -> bool:
     return found.parts == {"blocked"} and found.real.is_blocked and has_failed_there
 
 
-def limited_reschedule_without_room(found: JobDifference) -> bool:
-    """A limited reschedule whose first attempt finds no room: Nomad does not try it again."""
-    is_limited = found.job.type == "batch" or bool(found.job.reschedule_attempts)
-    had_waited = found.before.is_blocked and found.before.failed > 0
-    stays_failed = found.real.failed > found.ours.failed
-    is_queued_less = found.real.queued < found.ours.queued and not found.only_ours
-    return is_limited and had_waited and (stays_failed or is_queued_less)
-
-
-def further_attempt_of_batch_work(found: JobDifference) -> bool:
-    """A limited reschedule that finds no room: in Nomad, crashing batch work that has waited can get one more attempt."""
-    only_crashes = all(alloc.awaits_reschedule for alloc in found.only_ours)
-    is_pending = found.parts == {"job"} and found.real.stored is not None and found.real.stored.status == "pending"
-    has_more = len(found.only_real) > len(found.only_ours) and all(alloc.client == "failed" for alloc in found.only_real)
-    is_dead_here = found.ours.stored is not None and found.ours.stored.status == "dead"
-    return found.job.type == "batch" and found.action == "crash" and is_dead_here and only_crashes and (is_pending or has_more)
-
-
-def stops_beside_failed_work(found: JobDifference) -> bool:
-    """A node that drains or is down, with a failed allocation whose replacement has no room: Nomad stops nothing there."""
-    stuck = unusable_nodes_with_failed_work(found)
-    kept = sorted((alloc.node, alloc.version) for alloc in found.only_real if alloc.node in stuck and alloc.desired == "run")
-    stopped = sorted((alloc.node, alloc.version) for alloc in found.only_ours if alloc.desired == "stop")
-    return found.real.is_blocked and kept == stopped and 0 < len(kept) == len(found.only_real) == len(found.only_ours)
-
-
-def queue_beside_failed_work(found: JobDifference) -> bool:
-    """A node that drains or is down, with a failed allocation whose replacement has no room: Nomad's next attempt queues fewer."""
-    return found.parts == {"summary"} and 0 < found.real.queued < found.ours.queued and bool(unusable_nodes_with_failed_work(found))
-
-
-def version_of_unplaced_failed_work(found: JobDifference) -> bool:
-    """A failed allocation whose replacement finds no room: in Nomad, it shows the latest version."""
-    latest = found.real.stored.version if found.real.stored else 0
+def failed_work_is_replaced_for_lost_work(found: JobDifference) -> bool:
+    """A lost allocation beside a failed one, with canaries or after a failed deployment: Nomad replaces the failed one instead."""
+    is_halted = any(last.awaits_promotion or last.status == "failed" for last in found.before.deployments[-1:])
+    lost = found.ours.number("stop", "lost") - found.before.number("stop", "lost")
     return (
-        found.parts == {"allocs"}
-        and found.real.is_blocked
-        and all(alloc.awaits_reschedule for alloc in found.only_ours)
-        and [alloc._replace(version=latest) for alloc in found.only_ours] == found.only_real
+        found.job.type == "service"
+        and is_halted
+        and found.before.failed > 0
+        and found.real.number("stop", "lost") == found.ours.number("stop", "lost")
+        and len(found.only_real) <= len(found.only_ours)
+        and 0 < len(found.only_ours) <= lost
+        and all(alloc.client == "failed" and alloc.version == found.real.version for alloc in found.only_real)
+        and all(alloc.is_live or alloc.client == "failed" for alloc in found.only_ours)
     )
 
 
+def failure_in_healthy_deployment(found: JobDifference) -> bool:
+    """Work that fails in a running deployment: Nomad does not replace it, even if the whole deployment is healthy."""
+    was_healthy = any(last.status == "running" and last.healthy >= last.total for last in found.before.deployments[-1:])
+    is_queued_here = found.parts <= {"summary", "blocked"} and found.ours.queued == found.real.queued + 1
+    return found.job.type == "service" and found.action == "fail" and was_healthy and is_queued_here
+
+
 def node_beside_failed_work(found: JobDifference) -> bool:
-    """The node of a new allocation, while a failed one awaits its reschedule: Nomad avoids the node of that one."""
-    real, ours = (sorted(alloc._replace(node="") for alloc in allocs) for allocs in (found.only_real, found.only_ours))
-    had_failures = {alloc.node for alloc in found.ours.allocs if alloc.client == "failed"}
+    """The node of a new allocation, while a failed one awaits its reschedule: Nomad counts that one on its node."""
+    if found.parts != {"allocs"} or len(found.only_real) != 1 or len(found.only_ours) != 1:
+        return False
+    real, ours = found.only_real[0], found.only_ours[0]
+    failed = [alloc for alloc in beyond(found.real.allocs, found.before.allocs) if alloc.client == "failed"]
     has_waited = found.before.failed > 0 or found.action == "fail"
-    return found.parts == {"allocs"} and real == ours and has_waited and all(alloc.node in had_failures for alloc in found.only_ours)
-
-
-def unusable_nodes_with_failed_work(found: JobDifference) -> set[str]:
-    unusable = {name for name, node in nodes_of(found.whole.real).items() if (node.status, node.eligibility) != ("ready", "eligible")}
-    return unusable & {alloc.node for alloc in found.real.allocs if alloc.awaits_reschedule}
+    return real._replace(node=ours.node) == ours and has_waited and any(alloc.node == ours.node for alloc in failed)
 
 
 KNOWN_OF_FAILED_WORK: list[Callable[[JobDifference], bool]] = [
     scale_down_beside_failed_work,
     promotion_beside_failed_work,
-    replacement_after_promotion,
     failure_on_ineligible_node,
-    limited_reschedule_without_room,
-    further_attempt_of_batch_work,
-    stops_beside_failed_work,
-    queue_beside_failed_work,
-    version_of_unplaced_failed_work,
+    failed_work_is_replaced_for_lost_work,
+    failure_in_healthy_deployment,
     node_beside_failed_work,
 ]

@@ -12,8 +12,11 @@ from views import nodes_of
 def system_job_after_failed_deployment(found: JobDifference) -> bool:
     """A paused or failed deployment of a system job: Nomad gives later versions no deployment."""
     real, ours = found.real.deployments, found.ours.deployments
-    has_failed = bool(real) and real[-1].status == "failed"
-    return found.job.type == "system" and has_failed and len(ours) > len(real) and ours[:len(real)] == real
+    if found.job.type != "system" or not 0 < len(real) < len(ours) or real[-1].status != "failed":
+        return False
+    # The total of the latest deployment follows the nodes, and in Nomad that is still the failed one.
+    failed = ours[len(real) - 1]._replace(total=real[-1].total)
+    return real == [*ours[:len(real) - 1], failed]
 
 
 def system_update_continues_after_failure(found: JobDifference) -> bool:
@@ -48,9 +51,19 @@ def old_replacement_joins_its_deployment(found: JobDifference) -> bool:
     """The replacement of an old version beside canaries: in Nomad, it counts towards the ended deployment of that version."""
     has_canaries = any(deployment.awaits_promotion for deployment in found.ours.deployments)
     return has_canaries and found.parts == {"deployments"} and found.differs_in_deployments_by(
-        lambda real, ours: real.status == "successful"
+        lambda real, ours: real.status != "running"
+        and real.version < found.real.version
         and real._replace(placed=ours.placed, healthy=ours.healthy) == ours
         and 0 <= real.healthy - ours.healthy <= real.placed - ours.placed)
+
+
+def drain_overtakes_deployment(found: JobDifference) -> bool:
+    """An allocation that becomes healthy during both a drain and a deployment: if it moves first and finds no room, that stays open."""
+    is_draining = any(node.drain == "draining" for node in nodes_of(found.whole.before).values())
+    return is_draining and found.ours.is_blocked and found.parts == {"deployments"} and found.differs_in_deployments_by(
+        lambda real, ours: {real.status, ours.status} == {"running", "successful"}
+        and real._replace(status=ours.status) == ours
+        and real.healthy >= real.total)
 
 
 def down_node_becomes_eligible(found: JobDifference) -> bool:
@@ -66,5 +79,6 @@ KNOWN_OF_JOBS: list[Callable[[JobDifference], bool]] = [
     exit_of_waiting_system_job,
     forced_drain_without_room,
     old_replacement_joins_its_deployment,
+    drain_overtakes_deployment,
     down_node_becomes_eligible,
 ]

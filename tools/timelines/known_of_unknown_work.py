@@ -6,6 +6,7 @@ The docstring of each rule names its row. A rule checks both the situation and t
 from collections.abc import Callable
 
 from view_differences import JobDifference
+from views import Deployment
 
 
 def unknown_work_and_later_room(found: JobDifference) -> bool:
@@ -18,7 +19,7 @@ def unknown_work_and_later_room(found: JobDifference) -> bool:
 def replaced_unknown_work_counts(found: JobDifference) -> bool:
     """Unknown allocations of a disconnected node: Nomad counts them, so fewer run after a scale-up or another loss."""
     unknown = found.before.number("run", "unknown")
-    count = found.before.stored.count if found.before.stored else 0
+    count = found.before.wanted
     was_replaced = found.job.type == "service" and unknown > 0 and found.before.live + unknown > count
     needs_more = found.action in ("lose", "fail") or (found.action == "scale" and (found.step.count or 0) > count)
     return was_replaced and needs_more and found.real.live + found.real.queued < found.ours.live + found.ours.queued
@@ -26,12 +27,20 @@ def replaced_unknown_work_counts(found: JobDifference) -> bool:
 
 def unknown_work_is_queued_less(found: JobDifference) -> bool:
     """Unknown allocations of a disconnected node: Nomad places nothing later, and so does not count them as queued."""
-    missing = found.ours.queued - found.real.queued
-    return found.job.type == "service" and found.parts == {"summary"} and 0 < missing <= found.real.number("run", "unknown")
+    real, ours = found.real, found.ours
+    return (
+        found.job.type == "service"
+        and found.parts <= {"allocs", "summary", "blocked"}
+        and found.has_same_allocs_but_for_versions
+        and 0 < ours.queued - real.queued <= real.number("run", "unknown")
+        and ours.live + ours.queued <= ours.wanted
+        and ours.is_blocked
+        and real.is_blocked == (real.queued > 0)
+    )
 
 
 def updated_unknown_work_is_not_replaced(found: JobDifference) -> bool:
-    """Unknown allocations of a disconnected node: Nomad does not replace one that a scale has updated in place."""
+    """A scale or an update beside unknown allocations: Nomad does not replace one that a scale has updated in place."""
     is_replaced_here = not found.only_real and all(alloc.is_live for alloc in found.only_ours)
     is_updated_there = len(found.only_real) == len(found.only_ours) and all(
         real.client == ours.client == "unknown" and real.node == ours.node and real.version > ours.version
@@ -41,7 +50,7 @@ def updated_unknown_work_is_not_replaced(found: JobDifference) -> bool:
 
 
 def deployment_waits_for_replaced_unknown_work(found: JobDifference) -> bool:
-    """Unknown allocations of a disconnected node: Nomad's DesiredTotal includes those that were replaced, so fewer can run."""
+    """A scale or an update beside unknown allocations: Nomad's DesiredTotal includes those that were replaced, so fewer can run."""
     unknown = max(side.number("run", "unknown") for side in (found.before, found.real))
     is_new = len(found.real.deployments) == len(found.ours.deployments) > len(found.before.deployments)
     excess = found.real.total - found.ours.total
@@ -62,8 +71,13 @@ def health_of_returning_system_work(found: JobDifference) -> bool:
 def health_of_returning_lost_work(found: JobDifference) -> bool:
     """The health of an allocation whose node returns: in Nomad, a lost one still counts for its deployment."""
     lost = [alloc.version for alloc in found.before.allocs if (alloc.node, alloc.client) == (found.step.node, "lost")]
-    return found.action == "return" and found.parts == {"deployments"} and found.differs_in_deployments_by(
-        lambda real, ours: real._replace(healthy=ours.healthy) == ours and 0 < real.healthy - ours.healthy <= lost.count(real.version))
+
+    def counts_lost_work(real: Deployment, ours: Deployment) -> bool:
+        succeeds = ours.status == "running" and real.status == "successful" and real.healthy >= real.total
+        expected = ours._replace(healthy=real.healthy, status=real.status if succeeds else ours.status)
+        return real == expected and 0 < real.healthy - ours.healthy <= lost.count(real.version)
+
+    return found.action == "return" and found.parts == {"deployments"} and found.differs_in_deployments_by(counts_lost_work)
 
 
 KNOWN_OF_UNKNOWN_WORK: list[Callable[[JobDifference], bool]] = [

@@ -14,12 +14,13 @@ After each step, at an instant with no change for 3 s before and after it, these
 and each job's status, version, count, Stable, summary, allocations, deployments, and whether it has a blocked evaluation.
 The first difference counts only if two more real servers repeat all results up to there, neither was late, and NomadNodes repeats
 its own in six more plays. Otherwise it is unsettled. It is known if a rule of a file known_of_*.py recognizes it.
+A difference without a rule is played on ten further real servers, and is also unsettled if one of them has the result of NomadNodes.
 
 Limits
 * The played clients follow the same rules as the simulated ones, so the tool judges the server, and not the clients.
 * What chance or a race decides in NomadNodes is not compared, even if Nomad decides it by a rule. Neither are the names of
   allocations, events, and evaluations that are not blocked.
-* Where chance decides only in Nomad, three real servers can agree by chance. Repeat a lone difference before you correct it.
+* Where chance decides only in Nomad, all real servers can still agree. Repeat a lone difference before you correct it.
 * Jobs have one group with one task, and the same priority. Affinities rank the nodes. There are no sysbatch, periodic or parameterized
   jobs, no canaries of system jobs, and no pauses. Except in a crashing update, one allocation fails at a time, after its health is known.
 * A frequent difference hides those behind it, because it ends its timelines. Run the tool again after each correction.

@@ -11,6 +11,7 @@ from known_of_clusters import KNOWN_OF_CLUSTERS
 from known_of_failed_work import KNOWN_OF_FAILED_WORK
 from known_of_jobs import KNOWN_OF_JOBS
 from known_of_unknown_work import KNOWN_OF_UNKNOWN_WORK
+from known_of_unplaced_work import KNOWN_OF_UNPLACED_WORK
 from real_player import Play
 from real_plays import PlayFailed, RealPlays, result_of
 from timeline_parts import Timeline
@@ -19,8 +20,11 @@ from views import View, agreeing_steps
 
 # How many more real servers must repeat a result that differs.
 REPLAYS = 2
+# How many more get the chance to give our result, before a difference without a rule counts.
+LAST_REPLAYS = 10
 # A replay does not count if its player was later than this.
 LATE_SECONDS = 2
+KNOWN_OF_ONE_JOB = KNOWN_OF_JOBS + KNOWN_OF_FAILED_WORK + KNOWN_OF_UNPLACED_WORK + KNOWN_OF_UNKNOWN_WORK
 
 
 class Verdict(NamedTuple):
@@ -86,7 +90,14 @@ class Judge:
             return Verdict("unsettled", timeline, f"a player was {lateness:.1f} s late", difference)
         if rule := known_rule(difference):
             return Verdict("known", timeline, rule.replace("_", " "), difference)
+        if self._is_possible_in_nomad(timeline, ours.views):
+            return Verdict("unsettled", timeline, "a further real server had our result", difference)
         return Verdict("differs", timeline, "", difference)
+
+    def _is_possible_in_nomad(self, timeline: Timeline, views: list[View]) -> bool:
+        """Where chance decides only in Nomad, three real servers often agree."""
+        plays = [self._real_plays.start(timeline) for _ in range(LAST_REPLAYS)]
+        return any(agreeing_steps(play.result().views, views) == len(timeline.steps) for play in plays if not play.exception())
 
 
 def known_rule(difference: Difference) -> str | None:
@@ -94,5 +105,5 @@ def known_rule(difference: Difference) -> str | None:
     for job in difference.timeline.jobs:
         if all(key.startswith(job + " ") for key in difference.keys):
             found = JobDifference(difference, job)
-            names += [rule.__name__ for rule in KNOWN_OF_JOBS + KNOWN_OF_FAILED_WORK + KNOWN_OF_UNKNOWN_WORK if rule(found)]
+            names += [rule.__name__ for rule in KNOWN_OF_ONE_JOB if rule(found)]
     return names[0] if names else None

@@ -64,6 +64,15 @@ class JobView(NamedTuple):
         return sum(alloc.awaits_reschedule for alloc in self.allocs)
 
     @property
+    def version(self) -> int:
+        return self.stored.version if self.stored else 0
+
+    @property
+    def wanted(self) -> int:
+        """The count of the group."""
+        return self.stored.count if self.stored else 0
+
+    @property
     def total(self) -> int:
         """The DesiredTotal of the latest deployment."""
         return self.deployments[-1].total if self.deployments else 0
@@ -85,6 +94,17 @@ class JobDifference:
         self.ours = JobView.of(whole.ours, name)
         self.only_real = beyond(self.real.allocs, self.ours.allocs)
         self.only_ours = beyond(self.ours.allocs, self.real.allocs)
+
+    @property
+    def further_stops(self) -> int:
+        """The number of running allocations that Nomad has stopped beyond ours."""
+        return self.real.number("stop", "complete") - self.ours.number("stop", "complete")
+
+    @property
+    def has_same_allocs_but_for_versions(self) -> bool:
+        """In Nomad, a failed or unknown allocation shows the latest version once its replacement has found no room."""
+        await_replacement = all(alloc.desired == "run" and alloc.client in ("failed", "unknown") for alloc in self.only_ours)
+        return await_replacement and sorted(alloc._replace(version=self.real.version) for alloc in self.only_ours) == self.only_real
 
     def differs_in_deployments_by(self, form: Callable[[Deployment, Deployment], bool]) -> bool:
         """Whether both servers have as many deployments, and each real one equals ours, or differs from it in this form."""
