@@ -17,4 +17,16 @@ public sealed class PemCertificateTests
 
         Assert.Equal((thumbprint, true), (imported.Thumbprint, imported.HasPrivateKey));
     }
+
+    // Only Windows and macOS can forbid the export.
+    [Fact]
+    public void ImportedKey_CanBeExportedForTheProbe()
+    {
+        using var files = new TestCertificates();
+        using var server = PemCertificate.ImportKey(X509Certificate2.CreateFromPemFile(files.LeafFile, files.LeafKeyFile));
+
+        using var probe = PemCertificate.ImportKey(ProbeCertificate.Create(server));
+
+        Assert.True(probe.HasPrivateKey && ProbeCertificate.IsOf(server, probe));
+    }
 }

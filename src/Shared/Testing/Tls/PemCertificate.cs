@@ -30,7 +30,9 @@ internal static class PemCertificate
     {
         using (certificate)
         {
-            return X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null);
+            // ProbeCertificate exports the server's key again. Windows forbids that without the flag, and Linux ignores the flag.
+            return X509CertificateLoader.LoadPkcs12(
+                certificate.Export(X509ContentType.Pkcs12), password: null, X509KeyStorageFlags.Exportable);
         }
     }
 }
