@@ -26,7 +26,8 @@ public sealed class NomadServerOptions
     /// <summary>
     /// Gets or sets whether the server uses HTTPS and requires client certificates. It creates the certificates, and
     /// <see cref="NomadServer.EnvironmentVariables"/> has their paths. The servers of a process and a region share them in a temporary
-    /// folder, which is removed when the process exits. The default is false.
+    /// folder, which is removed when the process exits. The default is false. An <see cref="Adjust"/> that replaces all of
+    /// <see cref="ServerSettings.Http"/> turns this option off.
     /// </summary>
     public bool MutualTls { get; set; }
 

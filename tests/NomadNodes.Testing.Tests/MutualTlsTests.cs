@@ -2,6 +2,7 @@ extern alias Web;
 
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
@@ -63,6 +64,36 @@ public sealed class MutualTlsTests : IDisposable
         Assert.Equal(Path.Combine(_folder.FullName, "nomad-agent-ca.pem"), nomad.EnvironmentVariables["NOMAD_CACERT"]);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task NodeWithAGeneratedAddress_HasTheTlsOfTheServer(bool tls)
+    {
+        const string Seed = """{"Fill": true, "Fleet": {"Count": 1}, "Nodes": [{}, {"Name": "copied", "HTTPAddr": "192.0.2.1:4646"}]}""";
+        await using var nomad = await NomadServer.StartAsync(o => (o.MutualTls, o.SeedDocument) = (tls, Seed));
+        await using var other = await nomad.Clusters.CreateAsync("other");
+
+        await other.Nodes.AddAsync();
+        await other.Nodes.ScaleAsync(1);
+        await other.Pools.AddClutterAsync("default");
+
+        JsonNode?[] nodes = [.. await ExportNodesAsync(nomad), .. await ExportNodesAsync(other)];
+        Assert.All(nodes, node => Assert.Equal(tls && (string?)node!["Name"] != "copied", (bool?)node!["TLSEnabled"] is true));
+    }
+
+    [Fact]
+    public async Task StoredNode_StaysWithoutTls()
+    {
+        await using (var plain = await NomadServer.StartAsync(o => o.DataDirectory = _folder.FullName))
+        {
+            await plain.Nodes.AddAsync();
+        }
+
+        await using var nomad = await NomadServer.StartAsync(o => (o.MutualTls, o.DataDirectory) = (true, _folder.FullName));
+
+        Assert.NotEqual(true, (bool?)Assert.Single(await ExportNodesAsync(nomad))!["TLSEnabled"]);
+    }
+
     [Fact]
     public async Task Certificates_OutlastAResetAndARestart()
     {
@@ -118,6 +149,9 @@ public sealed class MutualTlsTests : IDisposable
 
         await other.Requests.ShouldHaveAsync("GET", "/v1/nodes", requests);
     }
+
+    private static async Task<JsonArray> ExportNodesAsync(NomadServer nomad) =>
+        JsonNode.Parse(await nomad.State.ExportAsync())!["Nodes"]!.AsArray();
 
     private static HttpClient ClientOf(NomadServer nomad) =>
         new(CreateHandler(name => nomad.EnvironmentVariables[name])) { BaseAddress = nomad.Address };

@@ -108,6 +108,8 @@ public sealed record TlsSettings
 
     /// <summary>Gets whether clients must have a certificate. Nomad: the setting is verify_https_client.</summary>
     public bool VerifyClient { get; init; }
+
+    internal bool IsEnabled => Directory.Length > 0 || CertFile.Length > 0;
 }
 
 /// <summary>The settings of the data directory.</summary>
@@ -362,7 +364,8 @@ public sealed record ControlSettings
     public string Token { get; init; } = "";
 
     /// <summary>
-    /// Gets additional host names for which the control API accepts requests without a token. It always accepts localhost and IP addresses.
+    /// Gets the host names that the control API accepts besides localhost and IP addresses, if <see cref="Token"/> is not set. With a
+    /// token, it accepts any host name, and each call needs the token.
     /// </summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 

@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using NomadNodes.Cli;
 using NomadNodes.Http;
 using NomadNodes.Settings;
+using NomadNodes.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
@@ -36,7 +37,7 @@ public sealed class TlsFolderTests : IDisposable
         Assert.Equal(created, ReadFiles());
         Assert.DoesNotContain("PRIVATE", created["nomad-agent-ca.pem"], StringComparison.Ordinal);
         using var server = X509Certificate2.CreateFromPem(created["eu-server-nomad.pem"]);
-        string[] hosts = ["localhost", "127.0.0.1", "::1", "server.eu.nomad", "suite-1.localhost"];
+        string[] hosts = ["localhost", "127.0.0.1", "::1", "server.eu.nomad", "client.eu.nomad", "suite-1.localhost"];
         Assert.All(hosts, host => Assert.True(server.MatchesHostname(host, allowCommonName: false), host));
     }
 
@@ -122,6 +123,27 @@ public sealed class TlsFolderTests : IDisposable
         var error = await ErrorOfAsync(SettingsWith(Tls));
 
         Assert.StartsWith($"Http:Tls:Directory: '{Files.ServerKeyFile}' cannot be used: ", error, StringComparison.Ordinal);
+    }
+
+    // A folder in place of a file is denied on each system, and even to root.
+    [Fact]
+    public async Task DeniedFolder_NamesTheUserAndTheRemedy()
+    {
+        Directory.CreateDirectory(Path.Combine(Folder, EmptyFolder.LockName));
+
+        var error = await ErrorOfAsync(SettingsWith(Tls));
+
+        Assert.Contains($"Give {ServerUser.Text} the right to read and write the folder", error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DeniedKey_NamesTheUserAndTheRemedy()
+    {
+        await CreateAsync();
+
+        var error = await ErrorOfAsync(SettingsWith(new TlsSettings { CertFile = Files.ServerCertFile, KeyFile = Folder }));
+
+        Assert.Contains($"Give {ServerUser.Text} the right to read the file", error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -33,8 +33,8 @@ public sealed class NodeFillerTests
     [Fact]
     public void NodesOfOneSize_ShareWhatIsEqual_AndKeepTheirOwnValues()
     {
-        var one = NodeFiller.Fill(Bare, new(), release: "1.9.0", address: "127.1.0.1");
-        var other = NodeFiller.Fill(Bare with { Name = "m", Datacenter = "dc2" }, new(), release: "2.0.0", address: "127.1.0.2");
+        var one = NodeFiller.Fill(Bare, WithVersion("1.9.0"), address: "127.1.0.1");
+        var other = NodeFiller.Fill(Bare with { Name = "m", Datacenter = "dc2" }, WithVersion("2.0.0"), address: "127.1.0.2");
         string[] keys = ["unique.hostname", "consul.datacenter", "nomad.version", "unique.network.ip-address"];
 
         Assert.Same(one.Drivers, other.Drivers);
@@ -120,7 +120,7 @@ public sealed class NodeFillerTests
     [InlineData(false, true)]
     public void Fill_ReportsTheIntegrations_ThatTheClusterHas(bool consul, bool vault)
     {
-        var attributes = NodeFiller.Fill(Bare, new IntegrationSettings { Consul = consul, Vault = vault }, "2.0.0").Attributes!;
+        var attributes = NodeFiller.Fill(Bare, new() { Integrations = new() { Consul = consul, Vault = vault } }).Attributes!;
 
         Assert.Equal((consul, vault), (attributes.ContainsKey("consul.version"), attributes.ContainsKey("vault.version")));
     }
@@ -158,5 +158,7 @@ public sealed class NodeFillerTests
         return Written.Of(NodeCanonical.Copied(write.Stored));
     }
 
-    private static Node Fill(Node node) => NodeFiller.Fill(node, new IntegrationSettings(), NomadVersion.Number);
+    private static Node Fill(Node node) => NodeFiller.Fill(node, new ServerSettings());
+
+    private static ServerSettings WithVersion(string version) => new() { Agent = new() { Version = version } };
 }

@@ -48,7 +48,7 @@ public sealed class RequestedNodeTests
     }
 
     private Node Complete(Node node, bool fill) =>
-        RequestedNode.Complete(_write.Transaction, node, NewId, fill, new(), NomadVersion.Number);
+        RequestedNode.Complete(_write.Transaction, node, NewId, fill, new());
 
     private Guid NewId() => new(++_ids, 0, 0, new byte[8]);
 }

@@ -43,7 +43,7 @@ internal static class SeededState
         {
             NodeRegistration.RegisterDescribed(
                 write,
-                RequestedNode.Complete(write, nodes[at], newId, IsFilled(seed, at), settings.Integrations, settings.Agent.Release));
+                RequestedNode.Complete(write, nodes[at], newId, IsFilled(seed, at), settings));
         }
 
         foreach (var node in FleetOf(seed.Fleet, newId, settings))
@@ -76,7 +76,7 @@ internal static class SeededState
     public static Snapshot Restore(StateDocument exported, Snapshot known, Func<Guid> newId, ServerSettings settings)
     {
         var nodes = exported.Nodes?.Select(DocumentSizes.WithTotalOfProcessors).Select((node, at) => IsFilled(exported, at)
-            ? NodeCanonical.Registered(NodeFiller.Fill(node, settings.Integrations, settings.Agent.Release))
+            ? NodeCanonical.Registered(NodeFiller.Fill(node, settings))
             : node);
         return ExportedState.ToSnapshot(ExportedStateSecrets.Complete(exported with { Nodes = nodes?.ToList() }, known, newId));
     }
@@ -102,7 +102,7 @@ internal static class SeededState
 
         var template = TemplateOf(fleet);
         return Enumerable.Range(1, fleet.Count)
-            .Select(number => FleetNames.Create(number, template, newId, settings.Agent.Release, settings.Integrations));
+            .Select(number => FleetNames.Create(number, template, newId, settings));
     }
 
     private static OperatorSchedulerConfiguration? SchedulerOf(StateDocument seed) =>

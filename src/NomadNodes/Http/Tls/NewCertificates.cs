@@ -23,7 +23,7 @@ internal static class NewCertificates
         var ca = CreateRequest($"NomadNodes CA {Guid.NewGuid():N}", caKey, isAuthority: true);
         var server = CreateRequest(files.ServerName, serverKey, isAuthority: false);
         // The wildcard is for additional clusters, which have the host NAME.localhost.
-        AddNames(server, [files.ServerName, "localhost", "*.localhost"], [IPAddress.Loopback, IPAddress.IPv6Loopback]);
+        AddNames(server, [files.ServerName, files.NodeName, "localhost", "*.localhost"], [IPAddress.Loopback, IPAddress.IPv6Loopback]);
         AddUsage(server, TrustAnchors.ServerUsage);
         var client = CreateRequest(files.ClientName, clientKey, isAuthority: false);
         AddNames(client, [files.ClientName], []);

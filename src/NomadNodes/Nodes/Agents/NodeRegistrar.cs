@@ -29,7 +29,7 @@ internal sealed class NodeRegistrar(
         bool restartsAgents = true) =>
         store.WriteAsync<Outcome<RegisteredNodes>>(write =>
         {
-            var (integrations, release) = (mode.Settings.Integrations, mode.Settings.Agent.Release);
+            var settings = mode.Settings;
             var registered = new Node[nodes.Count];
             var metadata = new ClientMetadata?[nodes.Count];
             var isOff = new bool[nodes.Count];
@@ -38,7 +38,7 @@ internal sealed class NodeRegistrar(
             {
                 // The nodes are processed one after another, because the list can contain a node twice. The second entry updates the first
                 // one.
-                var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fills?[at] is true, integrations, release);
+                var node = RequestedNode.Complete(write, WithSecretOfBoot(nodes[at]), newId, fills?[at] is true, settings);
                 var (key, boot) = (UuidKey.Of(node.ID), boots?[at]);
                 var known = write.Nodes.Find(key);
                 metadata[at] = NodeMetadata.AtRegistration(node, known ?? states.Of(key).AbsentNode, states.Of(key));

@@ -15,10 +15,8 @@ internal static class RequestedNode
     /// <param name="requested">The requested node. ID, Name, Datacenter and SecretID can be empty.</param>
     /// <param name="newId">The source of new IDs.</param>
     /// <param name="fill">Whether missing drivers, resources and attributes are generated, too.</param>
-    /// <param name="integrations">The other HashiCorp products of the cluster, which the attributes contain.</param>
-    /// <param name="release">The version of Nomad that a filled node reports.</param>
-    public static Node Complete(
-        WriteTransaction write, Node requested, Func<Guid> newId, bool fill, IntegrationSettings integrations, string release)
+    /// <param name="settings">The settings of the cluster, which a filled node follows.</param>
+    public static Node Complete(WriteTransaction write, Node requested, Func<Guid> newId, bool fill, ServerSettings settings)
     {
         var id = requested.ID.Length == 0 ? newId().ToString("D") : requested.ID;
         var node = requested with
@@ -30,7 +28,7 @@ internal static class RequestedNode
             Name = requested.Name.Length == 0 ? $"node-{id[..8]}" : requested.Name,
             Datacenter = requested.Datacenter.Length == 0 ? DefaultDatacenter : requested.Datacenter,
         };
-        return fill ? NodeFiller.Fill(node, integrations, release) : node;
+        return fill ? NodeFiller.Fill(node, settings) : node;
     }
 
     /// <summary>

@@ -45,7 +45,7 @@ internal static class LocalClients
             HostVolumes = file.HostVolumes,
             HostNetworks = file.HostNetworks,
             NodeMaxAllocs = file.MaxAllocs,
-        }, settings.Integrations, settings.Agent.Release);
+        }, settings);
     }
 
     /// <summary>Nomad: if the configuration contains the sizes of the machine, the client reports them and does not measure.</summary>

@@ -20,6 +20,9 @@ internal sealed class TlsFolder(string folder, string region)
 
     public string ServerName => $"server.{region}.nomad";
 
+    /// <summary>Gets the name that clients expect of a node's agent. The server also responds at the addresses of nodes.</summary>
+    public string NodeName => $"client.{region}.nomad";
+
     public string ClientName => $"cli.{region}.nomad";
 
     /// <summary>Returns null if the settings name no folder.</summary>

@@ -33,7 +33,7 @@ public sealed class NodeListReadingTests
     [Fact]
     public void CompleteNodes_AreReadAlike_AndShareWhatIsEqual()
     {
-        var node = NodeFiller.Fill(new Node { ID = "f7476465-4d6e-c0de-26d0-e383c49be941" }, new(), NomadVersion.Number);
+        var node = NodeFiller.Fill(new Node { ID = "f7476465-4d6e-c0de-26d0-e383c49be941" }, new());
         var response = Encoding.UTF8.GetString(WireBytes.Of(node));
 
         var nodes = AssertSameResult($"[{response},{response},{JsonSerializer.Serialize(node, ModelJson.Default.Node)}]");
