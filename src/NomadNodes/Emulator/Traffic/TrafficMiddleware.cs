@@ -235,7 +235,10 @@ internal sealed class TrafficMiddleware(
         finally
         {
             var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
-            var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken : isLost ? RequestEnd.ClientLeft : RequestEnd.Answered;
+            var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken
+                : isLost ? RequestEnd.ClientLeft
+                : fault is { Rule.Status: not null, IsWithdrawn: false } ? RequestEnd.Supplied
+                : RequestEnd.Answered;
             if (request.IsWatch && end is not RequestEnd.ClientLeft)
             {
                 entry?.WatchEnd = clock.GetUtcNow();

@@ -21,8 +21,11 @@ internal sealed record ClientExchange(
 
 internal enum RequestEnd
 {
-    /// <summary>The client has received a response of any status.</summary>
+    /// <summary>The client has received the server's response, of any status.</summary>
     Answered,
+
+    /// <summary>A fault rule has supplied a successful response, which says nothing about the cluster.</summary>
+    Supplied,
 
     /// <summary>A fault rule, the condition or the limit for connections has made the request fail.</summary>
     Broken,

@@ -372,6 +372,22 @@ public sealed class LoopWarningTests : WarningTest
         Assert.Contains("failed with a broken connection", (await SingleAsync("retry-without-pause")).Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("PUT", 200)]
+    [InlineData("PUT", 307)]
+    [InlineData("GET", 200)]
+    public async Task SuccessfulResponseOfARule_IsNoFailure(string method, int status)
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Status": {{status}}, "Text": "{}"}""");
+
+        for (var i = 0; i < 2 * RetryLimit; i++)
+        {
+            await Server.SendAsync(method, "/v1/var/leader");
+        }
+
+        Assert.Empty(await WarningsAsync());
+    }
+
     [Fact]
     public async Task DifferentWritesThatFail_AreNoRetries()
     {

@@ -21,7 +21,7 @@ public sealed class NotImplementedTests : ServerTest
         Assert.Equal([name], NamesIn(await Server.SendOkAsync("GET", "/_emulator/warnings/check?hints=true")));
         var explanation = await Server.SendOkAsync("GET", "/_emulator/explanation");
         Assert.Equal([name], NamesIn(explanation));
-        Assert.Contains($"a real cluster would not:\n  {name}\n", explanation.GetProperty("Text").GetString(), StringComparison.Ordinal);
+        Assert.Contains($"can supply the response:\n  {name}\n", explanation.GetProperty("Text").GetString(), StringComparison.Ordinal);
 
         await Server.SendOkAsync("POST", "/_emulator/reset");
         Assert.Empty(NamesIn(await Server.SendOkAsync("GET", "/_emulator/warnings")));

@@ -112,7 +112,7 @@ internal sealed record FaultRule
 
     public bool StartsTrouble => Election || Condition is not null;
 
-    public bool MakesRequestFail => Status is not null || Drop || Truncate is not null || NoLeader || Break is not null;
+    public bool MakesRequestFail => Status >= 400 || Drop || Truncate is not null || NoLeader || Break is not null;
 
     /// <summary>Gets whether the request fails without an effect.</summary>
     public bool RefusesRequest => !AfterWrite && (Status is not null || Drop || NoLeader);
@@ -125,7 +125,7 @@ internal sealed record FaultRule
         || (Status is null && !Drop && (Truncate is not null || (HasUncertainEffect && !ChangesEveryResponse)));
 
     /// <summary>Gets whether the rule changes nothing in a response but X-Nomad headers, which not every response has.</summary>
-    public bool OnlyEditsHeaders => EditsNomadHeaders && !MakesRequestFail && !ChangesEveryResponse;
+    public bool OnlyEditsHeaders => EditsNomadHeaders && Status is null && !MakesRequestFail && !ChangesEveryResponse;
 
     private bool EditsNomadHeaders => Index is not null || IndexOffset is not null || KnownLeader is not null || LastContact is not null;
 
