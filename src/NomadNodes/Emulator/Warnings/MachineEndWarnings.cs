@@ -12,6 +12,7 @@ namespace NomadNodes.Emulator;
 internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents) : IDetector, IStatefulService
 {
     private const string DrainFirst = $"Drain the node, and terminate its machine only when {NodeText.AllocationsHaveEnded}";
+    private const string CheckLastDrain = "Check that LastDrain.Status is complete, because a canceled drain leaves allocations running. ";
     private const string IfIntended = " If the test itself terminates the machine, send ByService: false.";
 
     private readonly Lock _lock = new();
@@ -143,10 +144,20 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
             return ("during its drain", sent.OpenDrain, $"Wait until its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}");
         }
 
-        return sent.FailedDrain is null
-            ? ("without a drain", null, DrainFirst)
-            : ("after its drain request had failed", sent.FailedDrain, $"Check the status of the response. {DrainFirst}");
+        if (sent.FailedDrain is not null)
+        {
+            return ("after its drain request had failed", sent.FailedDrain, $"Check the status of the response. {DrainFirst}");
+        }
+
+        return FollowsCancellation(node, sent)
+            ? ("after its drain was canceled", sent.EndedDrain, CheckLastDrain + DrainFirst)
+            : ("without a drain", null, DrainFirst);
     }
+
+    // On an eligible node, the canceled drain of another operator can be long past, and does not explain what the service has done.
+    private static bool FollowsCancellation(Node node, ClientRequests sent) =>
+        node.LastDrain?.Status == DrainStatus.Canceled
+        && (sent.EndedDrain is not null || node.SchedulingEligibility == NodeEligibility.Ineligible);
 
     private ClientRequests RequestsOf(UuidKey id) => _requests.GetValueOrDefault(id, ClientRequests.None);
 
@@ -157,6 +168,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
     {
         var id = UuidKey.Of(before.ID);
         var sent = RequestsOf(id);
+        var endedDrain = before.DrainStrategy is not null && after.DrainStrategy is null ? sent.OpenDrain : sent.EndedDrain;
         if (request is not null && NodePaths.Of(request.Path) is NodePath.Drain)
         {
             sent = sent with { OpenDrain = after.DrainStrategy is null ? null : RequestText.Of(request), FailedDrain = null };
@@ -174,6 +186,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
                 : sent with { MadeIneligible = request is not null };
         }
 
+        sent = sent with { EndedDrain = endedDrain };
         if (sent == ClientRequests.None)
         {
             _requests.Remove(id);
@@ -189,10 +202,11 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         var id = UuidKey.Of(node.ID);
         if (purge is not null && IsBlamedByPurge(node) && EndOf(id) is { } end)
         {
+            var cause = FollowsCancellation(node, RequestsOf(id)) ? CheckLastDrain : "An ineligible node keeps its allocations. ";
             Report("off and purged", new Mistake(
                 $"The node {NodeText.NameOf(node)} was made ineligible, turned off while it ran {end.Work}, and purged.",
                 RequestText.Of(purge),
-                $"An ineligible node keeps its allocations. {DrainFirst}{IfIntended}"));
+                cause + DrainFirst + IfIntended));
         }
 
         _requests.Remove(id);
@@ -204,9 +218,10 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
 
     /// <param name="OpenDrain">The last request for the open drain, or null.</param>
     /// <param name="FailedDrain">The last drain request if it has had no effect, or null.</param>
-    private sealed record ClientRequests(string? OpenDrain, string? FailedDrain, bool MadeIneligible)
+    /// <param name="EndedDrain">The last request for the drain that has ended most recently, or null.</param>
+    private sealed record ClientRequests(string? OpenDrain, string? FailedDrain, string? EndedDrain, bool MadeIneligible)
     {
-        public static ClientRequests None { get; } = new(null, null, false);
+        public static ClientRequests None { get; } = new(null, null, null, false);
     }
 
     private sealed record BusyEnd(string Work, bool IsBlamed, bool WasMadeIneligible);

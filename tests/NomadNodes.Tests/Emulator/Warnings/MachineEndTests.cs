@@ -9,6 +9,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     private const string InDrain = "was turned off during its drain, while it ran 2 allocation(s) of web";
     private const string NoDrain = "was turned off without a drain";
     private const string Failed = "after its drain request had failed";
+    private const string Canceled = "was turned off after its drain was canceled";
     private const string Purged = "was made ineligible, turned off while it ran 2 allocation(s) of web, and purged";
 
     [Theory]
@@ -29,6 +30,13 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("drain silence save cancel restore terminate", InDrain)]
     [InlineData("failed-drain 5m terminate", Failed)]
     [InlineData("failed-drain cordon reboot", Failed)]
+    [InlineData("drain test-cancel-ineligible terminate:true", Canceled)]
+    [InlineData("drain test-cancel reboot:true", Canceled)]
+    [InlineData("drain cancel save restore terminate:true", Canceled)]
+    [InlineData("test-drain test-cancel-ineligible reboot:true", Canceled)]
+    [InlineData("test-drain test-cancel 5m terminate:true", NoDrain)]
+    [InlineData("drain cancel failed-drain terminate:true", Failed)]
+    [InlineData("drain test-cancel-ineligible terminate purge", "Check that LastDrain.Status is complete")]
     [InlineData("cordon terminate purge", Purged)]
     [InlineData("cordon terminate save 1m restore purge", Purged)]
     [InlineData("cordon save terminate restore-as-nomad purge", Purged)]
@@ -198,6 +206,14 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
         Assert.Contains(errors, line => line.EndsWith(": turned-off", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task PurgeOfALivingNode_GetsTheAdviceToWait()
+    {
+        await PlayAsync("drain 5m purge");
+
+        Assert.Contains("wait until the node is down", Assert.Single(await HintsAsync()).Text, StringComparison.Ordinal);
+    }
+
     private async Task PlayAsync(string steps)
     {
         var task = new { Name = "t", Driver = "docker", KillTimeout = 25_000_000_000, Config = new { kill_after = "20s" } };
@@ -225,6 +241,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
             "drain" => Server.SendOkAsync("PUT", node + "/drain", """{"DrainSpec": {"Deadline": 0}}"""),
             "force" => Server.SendOkAsync("PUT", node + "/drain", """{"DrainSpec": {"Deadline": -1}}"""),
             "cancel" => Server.SendOkAsync("PUT", node + "/drain", """{"MarkEligible": true}"""),
+            "cancel-ineligible" => Server.SendOkAsync("PUT", node + "/drain", """{"MarkEligible": false}"""),
             "failed-drain" => FailAsync(node + "/drain"),
             "cordon" => Server.SendOkAsync("PUT", node + "/eligibility", """{"Eligibility": "ineligible"}"""),
             "uncordon" => Server.SendOkAsync("PUT", node + "/eligibility", """{"Eligibility": "eligible"}"""),

@@ -21,7 +21,8 @@ internal sealed class LivePurgeHints(ClusterWarnings warnings, NodeAgentStates a
                 warnings.Report(HintKind.PurgedWhileAlive, subject: "", (node, purge), static seen => new Mistake(
                     $"The node {NodeText.NameOf(seen.node)} was purged while its machine ran. On a real cluster, it registers again.",
                     RequestText.Of(seen.purge),
-                    "Terminate the machine before the purge. In a test, let the fake cloud terminate the node with ByService: true."));
+                    "Terminate the machine before the purge, and wait until the node is down. "
+                        + "In a test, let the fake cloud terminate the node with ByService: true."));
             }
         }
     }
