@@ -62,6 +62,28 @@ public sealed class NamedCauseTests
     }
 
     [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Reset_ClearsTheLogOfEachSharedHost(int earlierTests)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var host = await RunServiceAsync(nomad);
+        using var latestHost = await RunServiceAsync(nomad);
+        var log = host.Services.GetRequiredService<ILogger<Rounds>>();
+        for (var test = 0; test < earlierTests; test++)
+        {
+            log.Log(LogLevel.Error, default, "of an earlier test", exception: null, (text, _) => text);
+            await nomad.State.ResetAsync();
+        }
+
+        await nomad.Clock.RunForAsync(host, Minute);
+
+        var message = await FailACheckAsync(nomad);
+        Assert.Contains(Logged, message, StringComparison.Ordinal);
+        Assert.DoesNotContain("of an earlier test", message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Sweep_ShowsThemOnce(bool timesOut)

@@ -31,6 +31,14 @@ internal sealed class HostLog : ILoggerProvider
 
     public ILogger CreateLogger(string categoryName) => new Logger(this, categoryName);
 
+    public void Clear()
+    {
+        lock (_lock)
+        {
+            _entries.Clear();
+        }
+    }
+
     /// <summary>Ignores further entries, and keeps the earlier ones.</summary>
     public void Dispose() => _isClosed = true;
 

@@ -17,7 +17,7 @@ internal static class HostRun
     /// <exception cref="NomadAssertionException">A worker or the stop has failed.</exception>
     public static async Task RunAsync(ServerLink link, ServiceHost host, Task work, RunGoal goal, CancellationToken cancellationToken)
     {
-        link.LastHost = host;
+        link.Hosts.Add(host);
         await SupervisedRun.RunAsync(link, work, goal with { Host = host }, cancellationIsFailure: true, cancellationToken);
         // A host can outlive its workers, and fail in a later stop.
         if (host.StopFailure is { } failure)
