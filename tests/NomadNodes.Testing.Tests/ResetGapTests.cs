@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -24,6 +25,30 @@ public sealed class ResetGapTests
         await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.Token, o.SeedDocument) = (acl, token, TwoNodes));
 
         await AssertWatchSeesAsync(nomad, nodes: 2);
+    }
+
+    [Theory]
+    [InlineData("/v1/nodes", 0, 1)]
+    [InlineData("/v1/node/pool/default/nodes", 0, 1)]
+    [InlineData("/v1/nodes", 5, 0)]
+    [InlineData("/v1/node/pools", 0, 0)]
+    public async Task Watcher_GetsALowerIndexThanItsOwn_UnlessThatIs1(string path, int ahead, int lowered)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.SeedDocument = TwoNodes);
+        using var http = nomad.CreateClient();
+        var index = await ReadIndexAsync(path);
+        var watch = ReadIndexAsync($"{path}?index={index + ahead}");
+        await nomad.Requests.WaitForWatchersAsync(path);
+
+        await nomad.State.ResetAsync();
+
+        Assert.Equal((index - lowered, index), (await watch, await ReadIndexAsync(path)));
+
+        async Task<int> ReadIndexAsync(string target)
+        {
+            using var response = await http.GetAsync(target);
+            return int.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
+        }
     }
 
     [Fact]

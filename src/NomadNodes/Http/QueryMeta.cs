@@ -19,7 +19,7 @@ internal readonly record struct QueryMeta(ulong Index, long LastContact = 0, boo
     internal void SetOn(HttpResponse response)
     {
         var headers = response.Headers;
-        SetIndex(response, Index);
+        SetIndex(response, ServerCall.Current?.ReportedIndexFor(Index) ?? Index);
         var contact = LeaderContact.For(Index);
         var milliseconds = LastContact + (long)contact.Elapsed.TotalMilliseconds;
         headers["X-Nomad-Knownleader"] = KnownLeader && contact.IsKnown ? True : False;

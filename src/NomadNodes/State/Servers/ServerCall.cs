@@ -31,6 +31,9 @@ internal abstract class ServerCall
     /// <summary>Gets the error that has ended the wait, or null.</summary>
     public ApiError? Failure => _failure;
 
+    /// <summary>Gets whether a reset has ended the wait.</summary>
+    protected bool IsReleased => _waiter?.IsReleased is true;
+
     /// <summary>Runs a query as the control API would, which reads the newest state.</summary>
     public static TResult RunOutside<TResult>(IBlockingQuery<TResult> query)
     {
@@ -57,6 +60,9 @@ internal abstract class ServerCall
 
     /// <summary>Gets what a read with a result of the index reports.</summary>
     public abstract LeaderContact ContactFor(ulong index);
+
+    /// <summary>Gets the header X-Nomad-Index of a read with a result of the index.</summary>
+    public abstract ulong ReportedIndexFor(ulong index);
 
     /// <summary>Ends the wait of a blocking query, also one that has yet to begin.</summary>
     /// <param name="failure">The error to respond with, or null for the last result.</param>

@@ -35,6 +35,9 @@ internal sealed class Waiter : IValueTaskSource<WaitOutcome>
     /// <summary>Gets whether an outcome other than a signal has occurred. The reader must not wait again.</summary>
     internal bool HasEnded => (Volatile.Read(ref _state) & Outcomes & ~(int)WaitOutcome.Signalled) != 0;
 
+    /// <summary>Gets whether a reset has ended the wait.</summary>
+    internal bool IsReleased => (Volatile.Read(ref _state) & (int)WaitOutcome.Released) != 0;
+
     /// <summary>Gets or sets the first watch of the waiter (see <see cref="WatchLink.Sibling"/>).</summary>
     internal WatchLink? Links { get; set; }
 

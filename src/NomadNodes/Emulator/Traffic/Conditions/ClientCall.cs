@@ -111,6 +111,9 @@ internal sealed class ClientCall(
     public override LeaderContact ContactFor(ulong index) =>
         request.Responder is not Responder.OwnCopy ? LeaderContact.OfLeader : index > request.Index ? Contact : _firstContact;
 
+    // A reset can put other IDs at the same index. A watcher skips an unchanged index, but begins again after a lower one.
+    public override ulong ReportedIndexFor(ulong index) => IsReleased && index == request.Index && index > 1 ? index - 1 : index;
+
     /// <summary>Lets a request that a fault rule has delayed arrive at the server.</summary>
     public void EndDelay()
     {
