@@ -72,7 +72,9 @@ internal sealed class GroupUpdate(
         var inCanaryPhase = IsInCanaryPhase;
         if (DeploymentPlan.HasRollingUpdate(_job, group) && (isFirstOfVersion || HasOldVersions))
         {
-            var total = group.Count - allocs.Kept.Concat(allocs.RescheduleLater).Count(KeepsOldVersion);
+            var wanted = group.Count - allocs.Kept.Concat(allocs.RescheduleLater).Count(KeepsOldVersion);
+            // Nomad: the deployment also waits for unknown allocations that stay beyond a lowered count.
+            var total = Math.Max(wanted, InPlace.Intersect(allocs.Kept).Count());
             deployments.AddGroup(group, total, inCanaryPhase ? group.Update!.Canary : 0);
         }
 
