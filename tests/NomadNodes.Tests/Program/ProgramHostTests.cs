@@ -5,9 +5,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Hosting;
-using NomadNodes.State;
-using NomadNodes.Tests.Support;
 using Serilog.Extensions.Logging;
 
 namespace NomadNodes.Tests.Program;
@@ -20,19 +17,6 @@ public sealed class ProgramHostTests(ProgramHostTests.Factory factory) : IClassF
     [Fact]
     public async Task Program_ServesTheDemoCluster() =>
         Assert.Equal(12, (await _client.GetFromJsonAsync<JsonElement>("/v1/nodes")).GetArrayLength());
-
-    [Fact]
-    public async Task BlockingQuery_ReturnsAfterAWrite()
-    {
-        using var first = await _client.GetAsync("/v1/node/pools");
-        var readers = factory.Services.GetRequiredService<DefaultCluster>().Value.Get<BlockedReaders>();
-        var blocked = _client.GetStringAsync($"/v1/node/pools?index={first.Headers.GetValues("X-Nomad-Index").Single()}");
-        await Timeouts.WaitUntilAsync(() => readers.Count > 0);
-
-        (await _client.PutAsJsonAsync("/v1/node/pools", new { Name = "later" })).EnsureSuccessStatusCode();
-
-        Assert.Contains("\"later\"", await blocked, StringComparison.Ordinal);
-    }
 
     [Fact]
     public async Task Browser_IsSentToTheDashboard()

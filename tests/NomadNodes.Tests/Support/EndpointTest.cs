@@ -1,0 +1,76 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Mvc.Testing;
+
+namespace NomadNodes.Tests.Support;
+
+/// <summary>Gives each test the whole program on a test host, with a new SQLite file that starts from <see cref="Seed"/>.</summary>
+[SuppressMessage("Design", "CA1001", Justification = "xunit calls DisposeAsync of IAsyncLifetime.")]
+public abstract class EndpointTest : IAsyncLifetime
+{
+    protected const string WebNodeId = "5eed0001-0000-4000-8000-000000000001";
+    protected const string SpareNodeId = "5eed0002-0000-4000-8000-000000000002";
+
+    private const string Seed = $$"""
+        {
+          "Fill": true,
+          "NodePools": [{"Name": "web", "Description": "Web servers"}, {"Name": "unused"}],
+          "Nodes": [
+            {"ID": "{{WebNodeId}}", "Name": "web-1", "NodePool": "web", "Status": "ready"},
+            {"ID": "{{SpareNodeId}}", "Name": "spare-1", "Status": "ready"}
+          ],
+          "Jobs": [{"ID": "shop", "NodePool": "web", "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]}],
+          "Allocs": [{"JobID": "shop", "NodeID": "{{WebNodeId}}", "ClientStatus": "running"}]
+        }
+        """;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("nomadnodes-test-").FullName;
+    private WebApplicationFactory<global::Program> _factory = new();
+
+    protected HttpClient Client { get; private set; } = null!;
+
+    private string SeedFile => Path.Combine(_folder, "seed.json");
+
+    public async Task InitializeAsync()
+    {
+        await File.WriteAllTextAsync(SeedFile, Seed);
+        Client = StartProgram();
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _factory.DisposeAsync();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    protected static string Header(HttpResponseMessage response, string name) => response.Headers.GetValues(name).Single();
+
+    /// <summary>Reads one field of each element of a list.</summary>
+    protected static async Task<List<string>> ValuesAsync(HttpResponseMessage response, string field)
+    {
+        var list = await response.EnsureSuccessStatusCode().Content.ReadFromJsonAsync<JsonArray>();
+        return [.. list!.Select(element => (string)element![field]!)];
+    }
+
+    /// <summary>Stops the program, and starts it again with the same SQLite file.</summary>
+    protected async Task RestartAsync()
+    {
+        await _factory.DisposeAsync();
+        _factory = new();
+        Client = StartProgram();
+    }
+
+    protected Task WaitUntilBlockedAsync(string path) => Client.GetStringAsync($"/_emulator/requests/watchers?path={path}&timeout=60s");
+
+    private HttpClient StartProgram() => _factory
+        .WithWebHostBuilder(host => host
+            .UseSetting("Data:Directory", Path.Combine(_folder, "data"))
+            .UseSetting("Seed", SeedFile)
+            // Only the test changes the cluster.
+            .UseSetting("Simulation:Mode", "manual")
+            // A request of the test host has no remote address, so it does not count as one from this machine.
+            .UseSetting("Control:Access", "any")
+            .UseSetting("Log:Level", "off"))
+        .CreateClient();
+}
