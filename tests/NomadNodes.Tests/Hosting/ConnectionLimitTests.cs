@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
-using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;

@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Http;
+using NomadNodes.Tests.Support;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Http;

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -41,7 +42,7 @@ public sealed class CheckpointTests : IDisposable
     public void Failure_IsLogged_IfTheLogCannotBeMoved()
     {
         _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
-        var log = new ListLogger();
+        using var log = new ListLogger();
         using var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
         connection.Run("BEGIN IMMEDIATE");
 
@@ -53,18 +54,4 @@ public sealed class CheckpointTests : IDisposable
     }
 
     public void Dispose() => _directory.Dispose();
-
-    private sealed class ListLogger : ILogger
-    {
-        internal List<(LogLevel Level, string Text)> Entries { get; } = [];
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
-            => Entries.Add((logLevel, formatter(state, exception)));
-    }
 }

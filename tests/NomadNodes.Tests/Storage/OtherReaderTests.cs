@@ -10,7 +10,7 @@ public sealed class OtherReaderTests : IDisposable
 {
     private readonly StorageDirectory _directory = new();
     private readonly StorageDirectory _copy = new();
-    private readonly WarningLog _log = new();
+    private readonly ListLogger _log = new();
 
     [Fact]
     public void Mark_ReachesTheFile_WithTheFirstWriteAfterTheReader()
@@ -25,7 +25,7 @@ public sealed class OtherReaderTests : IDisposable
         storage.Save(Batch.Of(3, Batch.Node("c", 3)));
         File.Copy(_directory.Database, _copy.Database);
 
-        Assert.Contains("Another program is reading", Assert.Single(_log.Written), StringComparison.Ordinal);
+        Assert.Contains("Another program is reading", Assert.Single(_log.Warnings), StringComparison.Ordinal);
         Assert.Contains("-wal is missing", Assert.Single(_copy.WarningsOfStart()), StringComparison.Ordinal);
     }
 
@@ -78,13 +78,14 @@ public sealed class OtherReaderTests : IDisposable
 
         storage.Dispose();
 
-        Assert.Contains("the newest writes stay in", Assert.Single(_log.Written), StringComparison.Ordinal);
+        Assert.Contains("the newest writes stay in", Assert.Single(_log.Warnings), StringComparison.Ordinal);
     }
 
     public void Dispose()
     {
         _directory.Dispose();
         _copy.Dispose();
+        _log.Dispose();
     }
 
     private SqliteConnection BeginReading()

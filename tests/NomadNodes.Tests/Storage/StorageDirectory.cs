@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using NomadNodes.Settings;
 using NomadNodes.Storage;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Storage;
 
@@ -29,10 +30,10 @@ internal sealed class StorageDirectory : IDisposable
 
     internal List<string> WarningsOfStart()
     {
-        var log = new WarningLog();
+        using var log = new ListLogger();
         using var storage = Open(log: log);
         storage.Load();
-        return log.Written;
+        return log.Warnings;
     }
 
     internal void Store(params StorageBatch[] batches)

@@ -6,7 +6,6 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Storage;
-using NomadNodes.Tests.Http;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
 

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Http;
 
 /// <summary>A client that follows the index of a response must not spin, also if the response never changes.</summary>
-public sealed class BlockingReadsTests : ServerTest
+public sealed class UnchangingReadsTests : ServerTest
 {
     [Theory]
     [InlineData("/v1/evaluations/count?")]

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 
-namespace NomadNodes.Tests.Http;
+namespace NomadNodes.Tests.Support;
 
 /// <summary>Keeps what was logged, exceptions included.</summary>
 internal sealed class ListLogger : ILoggerProvider, ILogger
@@ -9,6 +9,9 @@ internal sealed class ListLogger : ILoggerProvider, ILogger
     private readonly ConcurrentQueue<(LogLevel Level, string Text)> _entries = [];
 
     internal IReadOnlyList<(LogLevel Level, string Text)> Entries => [.. _entries];
+
+    /// <summary>Gets the texts of the warnings and errors.</summary>
+    internal List<string> Warnings => [.. _entries.Where(entry => entry.Level >= LogLevel.Warning).Select(entry => entry.Text)];
 
     public ILogger CreateLogger(string categoryName) => this;
 
@@ -19,7 +22,7 @@ internal sealed class ListLogger : ILoggerProvider, ILogger
 
     public void Log<TState>(
         LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-        _entries.Enqueue((logLevel, $"{formatter(state, exception)} {exception}"));
+        _entries.Enqueue((logLevel, $"{formatter(state, exception)} {exception}".TrimEnd()));
 
     public void Dispose()
     {
