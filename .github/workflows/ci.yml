@@ -9,6 +9,11 @@ on:
 permissions:
   contents: read
 
+# A push to a pull request cancels its earlier run. Each other run has a separate group.
+concurrency:
+  group: ci-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
 env:
   DOTNET_CLI_TELEMETRY_OPTOUT: 1
   DOTNET_NOLOGO: 1
