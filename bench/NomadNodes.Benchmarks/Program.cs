@@ -8,6 +8,7 @@ string[] failures = [isShort ? "error" : "default"];
 Measurement[] measurements =
 [
     Polls.InDotNet(span),
+    Polls.InDotNet(span, pause: TimeSpan.FromMilliseconds(5)),
     Polls.In(PollerTest.Python, span),
     Polls.In(PollerTest.Go, span),
     Polls.In(PollerTest.JavaScript, span),

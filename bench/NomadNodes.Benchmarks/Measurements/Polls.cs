@@ -11,7 +11,7 @@ internal static partial class Polls
     // The service must outlive the longest failure of a sweep.
     private static readonly TimeSpan SweptSpan = TimeSpan.FromMinutes(5);
 
-    internal static Measurement InDotNet(TimeSpan span) => Measure("hour", SpanRow(span, ".NET"), async folder =>
+    internal static Measurement InDotNet(TimeSpan span, TimeSpan? pause = null) => Measure("hour", DotNetRow(span, pause), async folder =>
     {
         using var server = await ServerProcess.StartAsync(folder, "--Clock:Mode=manual", "--Seed=empty", "--Log:Level=off");
         await server.GenerateNodesAsync(3);
@@ -23,7 +23,7 @@ internal static partial class Polls
 
         await using var nomad = NomadServer.Connect(new Uri($"http://127.0.0.1:{server.Port}"));
         var start = Stopwatch.GetTimestamp();
-        await RunServiceAsync(nomad, span);
+        await RunServiceAsync(nomad, span, pause);
         return Stopwatch.GetElapsedTime(start).TotalMilliseconds;
     });
 
@@ -56,6 +56,9 @@ internal static partial class Polls
     private static Row SpanRow(TimeSpan span, string language) =>
         Row.Milliseconds($"{span.TotalMinutes:N0} minutes on the cluster's clock, in {language}");
 
+    private static Row DotNetRow(TimeSpan span, TimeSpan? pause) =>
+        SpanRow(span, pause is { } given ? $".NET with a `pause` of {given.TotalMilliseconds:N0} ms" : ".NET");
+
     private static Row SweepRow(string language) => Row.Milliseconds($"one run of a sweep, in {language}");
 
     private static Measurement Measure(string name, Row row, Func<string, Task<double>> round)
@@ -71,11 +74,11 @@ internal static partial class Polls
         }
     }
 
-    private static async Task RunServiceAsync(NomadServer nomad, TimeSpan span)
+    private static async Task RunServiceAsync(NomadServer nomad, TimeSpan span, TimeSpan? pause = null)
     {
         using var http = nomad.CreateClient();
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(30), nomad.Clock.Provider);
-        await nomad.Clock.RunForAsync(PollAsync(), span);
+        await nomad.Clock.RunForAsync(PollAsync(), span, pause);
 
         async Task PollAsync()
         {
