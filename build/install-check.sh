@@ -153,6 +153,7 @@ python3 "$repository/build/save-guide.py" . "$repository/docs/aspnet.md" >"$log"
 run docs/aspnet.md "See the server's log"
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 printed 'Passed SweepTests\.'
+printed 'Passed EndpointSweepTests\.'
 own_key="If your service has its own key for the address"
 change Drainer/Program.cs docs/aspnet.md "$own_key"
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$own_key" 2
