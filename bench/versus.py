@@ -19,7 +19,7 @@ from typing import Any
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tools" / "common"))
 from node_agents import NodeAgents
 from raw_http import Request, send
-from real_server import RealServer, free_ports, read_version
+from real_server import RealServer, free_ports, require_real_nomad
 
 EACH_NODE = 'local n = 0; request = function() n = n % #ids + 1; return wrk.format("GET", "/v1/node/" .. ids[n]) end'
 EACH_POOL = """local n = 0; request = function() n = n + 1
@@ -148,7 +148,7 @@ def main() -> None:
     parser.add_argument("program", help="the published nomadnodes")
     parser.add_argument("--short", action="store_true", help="one small round of each, which only shows that the script works")
     options = parser.parse_args()
-    print(f"| work | Nomad {read_version()} | NomadNodes | times better |\n|---|---|---|---|")
+    print(f"| work | Nomad {require_real_nomad()} | NomadNodes | times better |\n|---|---|---|---|")
     with tempfile.TemporaryDirectory() as folder:
         node_count, seconds, rounds = (100, 1, 1) if options.short else (5000, 3, 3)
         measure(options.program, pathlib.Path(folder), node_count, seconds, rounds)

@@ -1,17 +1,14 @@
 """The options and the checks that the comparisons with a real Nomad share."""
 
 import argparse
+import importlib.util
 import re
 import shutil
-import sys
-from typing import NoReturn
 
 from emulator import StartError, new_emulator
-from real_server import find_program, is_at_least, read_version
+from real_server import find_program, is_at_least, refuse, require_real_nomad
 
 PROGRAM_HELP = "the program nomadnodes, or 'real' for a second real server, which must give no difference"
-# The exit code of a wrong option. 1 means that there is a difference.
-CANNOT_COMPARE = 2
 
 
 def new_parser(description: str | None, program_help: str = PROGRAM_HELP) -> argparse.ArgumentParser:
@@ -52,9 +49,11 @@ def checked_options(parser: argparse.ArgumentParser) -> argparse.Namespace:
 
 def checked_version(oldest: str, program: str = "real") -> str:
     """Returns the version of the real Nomad. Ends the tool if that is too old for it, or if the program cannot imitate it."""
-    version = read_version()
+    version = require_real_nomad()
     if not is_at_least(version, oldest):
         refuse(f"This tool needs Nomad {oldest} or later, but {find_program()} is {version}. Set NOMAD_BIN to another one.")
+    if not importlib.util.find_spec("msgpack"):
+        refuse("This tool needs the Python package msgpack.")
     if program != "real":
         try:
             with new_emulator(program, version, {}):
@@ -63,8 +62,3 @@ def checked_version(oldest: str, program: str = "real") -> str:
             refuse(str(error))
     print(f"Comparing with Nomad {version}", flush=True)
     return version
-
-
-def refuse(reason: str) -> NoReturn:
-    print(reason.strip(), file=sys.stderr)
-    sys.exit(CANNOT_COMPARE)

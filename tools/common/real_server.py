@@ -13,23 +13,40 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, NoReturn
 
 from raw_http import Request, send
 
 START_SECONDS = 60
 START_ATTEMPTS = 3
+# Also the exit code of a wrong option. 1 means that there is a difference.
+CANNOT_COMPARE = 2
+
+
+def refuse(reason: str) -> NoReturn:
+    print(reason.strip(), file=sys.stderr)
+    sys.exit(CANNOT_COMPARE)
 
 
 def find_program() -> str:
     program = os.environ.get("NOMAD_BIN") or "nomad"
-    return shutil.which(program) or sys.exit(f"There is no program '{program}'. Put Nomad on the PATH, or set NOMAD_BIN.")
+    return shutil.which(program) or refuse(f"There is no program '{program}'. Put Nomad on the PATH, or set NOMAD_BIN.")
 
 
-def read_version() -> str:
-    output = subprocess.run([find_program(), "version"], capture_output=True, text=True, check=True).stdout
-    if "NomadNodes" in output or not (match := re.match(r"Nomad v(\d+\.\d+\.\d+)", output)):
-        sys.exit(f"{find_program()} is not a real Nomad:\n{output}")
+def require_real_nomad() -> str:
+    """Returns its version. Ends the tool if there is none, because NomadNodes would always agree with itself."""
+    program = find_program()
+    try:
+        # NomadNodes names itself with this flag, but not with the command "version".
+        result = subprocess.run([program, "--version"], capture_output=True, text=True, check=False)
+        if "NomadNodes" in result.stdout or not (match := re.match(r"Nomad v(\d+\.\d+\.\d+)", result.stdout)):
+            refuse(f"{program} is not a real Nomad. Its --version prints:\n{result.stdout}{result.stderr}")
+        # A wrapper can pass --version to Nomad, and "agent" to NomadNodes.
+        with new_server({}) as server:
+            if send(server.port, Request("GET", "/_emulator/health")).status != 404:
+                refuse(f"{program} is not a real Nomad. Its agent serves /_emulator/health, as NomadNodes does.")
+    except (OSError, RuntimeError) as error:
+        refuse(f"{program} does not work. {error}")
     return match[1]
 
 

@@ -5,8 +5,6 @@ import socket
 import struct
 from typing import Any
 
-import msgpack  # type: ignore[import-not-found, import-untyped, unused-ignore]
-
 SECONDS_FROM_YEAR_1_TO_1970 = 62135596800
 TIME_MEMBERS = ("UpdateTime", "Timestamp")
 
@@ -17,6 +15,10 @@ class RpcError(RuntimeError):
 
 class RpcConnection:
     def __init__(self, port: int) -> None:
+        # Imported here, so that the tests of the tools run without the package.
+        import msgpack  # type: ignore[import-not-found, import-untyped, unused-ignore]
+
+        self._pack = msgpack.packb
         self._socket = socket.create_connection(("127.0.0.1", port), timeout=30)
         self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._socket.sendall(b"\x01")
@@ -26,7 +28,7 @@ class RpcConnection:
     def call(self, method: str, **body: Any) -> Any:
         self._sequence += 1
         header = {"ServiceMethod": method, "Seq": self._sequence}
-        self._socket.sendall(msgpack.packb(header) + msgpack.packb(with_binary_times({"Region": "global", **body})))
+        self._socket.sendall(self._pack(header) + self._pack(with_binary_times({"Region": "global", **body})))
         error = self._read().get("Error")
         reply = self._read()
         if error:

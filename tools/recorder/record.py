@@ -19,7 +19,7 @@ from control_proxy import proxy_url
 from conversation import Conversation
 from node_agents import NodeAgents
 from raw_http import Request, send
-from real_server import RealServer, merge, new_server, read_version
+from real_server import RealServer, merge, new_server, require_real_nomad
 
 # The version whose recordings are in the folder "recordings".
 DEFAULT_VERSION = "2.0"
@@ -89,7 +89,7 @@ def main() -> int:
     parser.add_argument("--check", action="store_true", help="only replay the files on Nomad, of any version, and change nothing")
     parser.add_argument("--no-build", action="store_true", help="use the last Release build of NomadNodes.Conformance")
     options = parser.parse_args()
-    version = read_version()
+    version = require_real_nomad()
     is_plain = not options.check and is_plain_build()
     if not options.no_build:
         replay.build()

@@ -39,10 +39,11 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
-from command_line import CANNOT_COMPARE, add_seeds, checked_options, checked_version, new_parser
+from command_line import add_seeds, checked_options, checked_version, new_parser
 from descriptions import lines_of
 from emulated_player import emulated_players
 from real_plays import RealPlays
+from real_server import CANNOT_COMPARE
 from verdicts import Judge, Verdict
 
 EMULATED_CLUSTERS = 4
