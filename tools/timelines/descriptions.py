@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from timeline_parts import AMPLE_ROOM, Job, Step, Timeline
 from view_differences import Difference, beyond
-from views import Alloc, Deployment, Node, StoredJob
+from views import NOT_COMPARED, Alloc, Deployment, Node, StoredJob
 
 
 def lines_of(difference: Difference) -> Iterator[str]:
@@ -41,8 +41,8 @@ def text_of(value: object) -> str:
             return " ".join([f"{value.node} v{value.version} {value.desired}/{value.client}", *marks])
         case Deployment():
             promotion = ", not promoted" if value.awaits_promotion else ""
-            counts = f"{value.placed} placed, {value.healthy} of {value.total} healthy{promotion}"
-            return f"v{value.version} {value.failure or value.status} ({counts})"
+            counters = "" if value.placed == NOT_COMPARED else f", {value.placed} placed, {value.healthy} healthy"
+            return f"v{value.version} {value.failure or value.status} ({value.total} desired{counters}{promotion})"
         case Node():
             return text_of(value._asdict())
         case StoredJob():

@@ -15,8 +15,8 @@ def system_job_after_failed_deployment(found: JobDifference) -> bool:
     if found.job.type != "system" or not 0 < len(real) < len(ours) or real[-1].status != "failed":
         return False
     # The total of the latest deployment follows the nodes, and in Nomad that is still the failed one.
-    failed = ours[len(real) - 1]._replace(total=real[-1].total)
-    return real == [*ours[:len(real) - 1], failed]
+    failed = real[-1].without_counters()._replace(total=ours[len(real) - 1].total)
+    return [*real[:-1], failed] == ours[:len(real)]
 
 
 def system_update_continues_after_failure(found: JobDifference) -> bool:
@@ -43,18 +43,7 @@ def forced_drain_without_room(found: JobDifference) -> bool:
     has_ended = any(node.drain == "complete" and earlier_nodes.get(name) != node for name, node in nodes_of(found.whole.real).items())
     is_forced = found.action in ("force", "hurry", "wait") and has_ended
     is_queued_less = found.parts == {"summary"} and real.queued < ours.queued
-    is_deployed_again = found.parts == {"deployments"} and real.deployments[:-1] == ours.deployments and real.deployments[-1].placed == 0
-    return found.job.type == "service" and is_forced and ours.is_blocked and (is_queued_less or is_deployed_again)
-
-
-def old_replacement_joins_its_deployment(found: JobDifference) -> bool:
-    """The replacement of an old version beside canaries: in Nomad, it counts towards the ended deployment of that version."""
-    has_canaries = any(deployment.awaits_promotion for deployment in found.ours.deployments)
-    return has_canaries and found.parts == {"deployments"} and found.differs_in_deployments_by(
-        lambda real, ours: real.status != "running"
-        and real.version < found.real.version
-        and real._replace(placed=ours.placed, healthy=ours.healthy) == ours
-        and 0 <= real.healthy - ours.healthy <= real.placed - ours.placed)
+    return found.job.type == "service" and is_forced and ours.is_blocked and (is_queued_less or found.is_only_a_further_empty_deployment)
 
 
 def drain_overtakes_deployment(found: JobDifference) -> bool:
@@ -68,9 +57,9 @@ def drain_overtakes_deployment(found: JobDifference) -> bool:
 
 def down_node_becomes_eligible(found: JobDifference) -> bool:
     """A down node that becomes eligible while a service is blocked: Nomad starts another deployment."""
-    node, real = nodes_of(found.whole.real).get(found.step.node), found.real.deployments
+    node = nodes_of(found.whole.real).get(found.step.node)
     is_opened = found.action in ("open", "cancel") and node is not None and node.status == "down"
-    return is_opened and found.parts == {"deployments"} and real[:-1] == found.ours.deployments and real[-1].placed == 0
+    return is_opened and found.is_only_a_further_empty_deployment
 
 
 KNOWN_OF_JOBS: list[Callable[[JobDifference], bool]] = [
@@ -78,7 +67,6 @@ KNOWN_OF_JOBS: list[Callable[[JobDifference], bool]] = [
     system_update_continues_after_failure,
     exit_of_waiting_system_job,
     forced_drain_without_room,
-    old_replacement_joins_its_deployment,
     drain_overtakes_deployment,
     down_node_becomes_eligible,
 ]

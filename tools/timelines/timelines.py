@@ -19,7 +19,7 @@ A difference without a rule is played on ten further real servers, and is also u
 Limits
 * The played clients follow the same rules as the simulated ones, so the tool judges the server, and not the clients.
 * What chance or a race decides in NomadNodes is not compared, even if Nomad decides it by a rule. Neither are the names of
-  allocations, events, and evaluations that are not blocked.
+  allocations, events, evaluations that are not blocked, and PlacedAllocs and HealthyAllocs of all but a job's latest deployment.
 * Where chance decides only in Nomad, all real servers can still agree. Repeat a lone difference before you correct it.
 * Jobs have one group with one task, and the same priority. Affinities rank the nodes. There are no sysbatch, periodic or parameterized
   jobs, no canaries of system jobs, and no pauses. Except in a crashing update, one allocation fails at a time, after its health is known.

@@ -106,6 +106,12 @@ class JobDifference:
         await_replacement = all(alloc.desired == "run" and alloc.client in ("failed", "unknown") for alloc in self.only_ours)
         return await_replacement and sorted(alloc._replace(version=self.real.version) for alloc in self.only_ours) == self.only_real
 
+    @property
+    def is_only_a_further_empty_deployment(self) -> bool:
+        """Whether all that differs is one more deployment in Nomad, which has placed nothing."""
+        real, ours = self.real.deployments, [deployment.without_counters() for deployment in self.ours.deployments]
+        return self.parts == {"deployments"} and real[:-1] == ours and real[-1].placed == 0
+
     def differs_in_deployments_by(self, form: Callable[[Deployment, Deployment], bool]) -> bool:
         """Whether both servers have as many deployments, and each real one equals ours, or differs from it in this form."""
         real, ours = self.real.deployments, self.ours.deployments

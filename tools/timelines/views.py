@@ -11,6 +11,7 @@ from http_api import Api
 # The keys are like "n1 node" and "a allocs".
 View = dict[str, Any]
 ALLOCATIONS = "/v1/allocations?task_states=false"
+NOT_COMPARED = -1
 
 
 class Node(NamedTuple):
@@ -54,6 +55,9 @@ class Deployment(NamedTuple):
     awaits_promotion: bool
     failure: str
 
+    def without_counters(self) -> "Deployment":
+        return self._replace(placed=NOT_COMPARED, healthy=NOT_COMPARED)
+
 
 def read_view(api: Api, job_names: Iterable[str]) -> View:
     view: View = {}
@@ -68,7 +72,7 @@ def read_view(api: Api, job_names: Iterable[str]) -> View:
     blocked = api.call("GET", "/v1/evaluations?status=blocked")
     for name in job_names:
         view[name + " allocs"] = sorted(alloc_of(row) for row in allocs if row["JobID"] == name)
-        view[name + " deployments"] = [deployment_of(row) for row in deployments if row["JobID"] == name]
+        view[name + " deployments"] = with_only_latest_counters([deployment_of(row) for row in deployments if row["JobID"] == name])
         view[name + " blocked"] = any(row["JobID"] == name for row in blocked)
     return view
 
@@ -92,6 +96,11 @@ def deployment_of(row: Json) -> Deployment:
         awaits_promotion=group["DesiredCanaries"] > 0 and not group["Promoted"],
         failure=row["StatusDescription"] if row["Status"] == "failed" else "",
     )
+
+
+def with_only_latest_counters(deployments: list[Deployment]) -> list[Deployment]:
+    """Nomad: the replacement of an old version can count towards that version's ended deployment, which has no effect."""
+    return [deployment.without_counters() for deployment in deployments[:-1]] + deployments[-1:]
 
 
 def nodes_of(view: View) -> dict[str, Node]:
