@@ -1,9 +1,11 @@
-"""The options and the checks that the comparisons with a real Nomad share."""
+"""The options, the checks and the output that the comparisons with a real Nomad share."""
 
 import argparse
 import importlib.util
 import re
 import shutil
+from collections import Counter
+from collections.abc import Iterable
 
 from emulator import StartError, new_emulator
 from real_server import find_program, is_at_least, refuse, require_real_nomad
@@ -62,3 +64,9 @@ def checked_version(oldest: str, program: str = "real") -> str:
             refuse(str(error))
     print(f"Comparing with Nomad {version}", flush=True)
     return version
+
+
+def print_matches(rules: Iterable[str], matches: Counter[str]) -> None:
+    """Also prints the rules without a match, which may be obsolete."""
+    for rule in rules:
+        print(f"known {matches[rule]} times: {rule}")

@@ -14,6 +14,7 @@ After each step, at an instant with no change for 3 s before and after it, these
 and each job's status, version, count, Stable, summary, allocations, deployments, and whether it has a blocked evaluation.
 The first difference counts only if two more real servers repeat all results up to there, neither was late, and NomadNodes repeats
 its own in six more plays. Otherwise it is unsettled. It is known if a rule of a file known_of_*.py recognizes it.
+known_rules.py has the differences that no rule can excuse, such as another count of a job.
 A difference without a rule is played on ten further real servers, and is also unsettled if one of them has the result of NomadNodes.
 
 Limits
@@ -39,9 +40,10 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
-from command_line import add_seeds, checked_options, checked_version, new_parser
+from command_line import add_seeds, checked_options, checked_version, new_parser, print_matches
 from descriptions import lines_of
 from emulated_player import emulated_players
+from known_rules import RULE_NAMES
 from real_plays import RealPlays
 from real_server import CANNOT_COMPARE
 from verdicts import Judge, Verdict
@@ -92,13 +94,17 @@ def main() -> int:
     options = read_options()
     version = checked_version(oldest="1.11", program=options.program)
     kinds: Counter[str] = Counter()
+    matches: Counter[str] = Counter()
     for verdict in verdicts_of(options, version):
         kinds[verdict.kind] += 1
+        matches.update(verdict.rules)
         show(verdict, options.verbose)
+    print_matches(RULE_NAMES, matches)
     is_too_busy = kinds["unsettled"] > max(2, kinds.total() / 4)
     if is_too_busy:
         print("This machine is too busy for a verdict. Pass a lower --count, or a higher --slow.")
-    print(f"{kinds.total()} compared, {kinds['differs']} differ, {kinds['known']} known, {kinds['unsettled']} unsettled")
+    print(f"{kinds['same']} agree, {kinds['known']} known, {kinds['unsettled']} unsettled")
+    print(f"{kinds.total()} compared, {kinds['differs']} differ")
     if kinds["differs"]:
         return 1
     return CANNOT_COMPARE if is_too_busy else 0

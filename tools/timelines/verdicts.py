@@ -7,15 +7,11 @@ from typing import Literal, NamedTuple
 
 from drawing import MORE_VARIANTS, certain_steps, draw
 from emulated_player import EmulatedPlayer
-from known_of_clusters import KNOWN_OF_CLUSTERS
-from known_of_failed_work import KNOWN_OF_FAILED_WORK
-from known_of_jobs import KNOWN_OF_JOBS
-from known_of_unknown_work import KNOWN_OF_UNKNOWN_WORK
-from known_of_unplaced_work import KNOWN_OF_UNPLACED_WORK
+from known_rules import matching_rules
 from real_player import Play
 from real_plays import PlayFailed, RealPlays, result_of
 from timeline_parts import Timeline
-from view_differences import Difference, JobDifference
+from view_differences import Difference
 from views import View, agreeing_steps
 
 # How many more real servers must repeat a result that differs.
@@ -24,7 +20,6 @@ REPLAYS = 2
 LAST_REPLAYS = 10
 # A replay does not count if its player was later than this.
 LATE_SECONDS = 2
-KNOWN_OF_ONE_JOB = KNOWN_OF_JOBS + KNOWN_OF_FAILED_WORK + KNOWN_OF_UNPLACED_WORK + KNOWN_OF_UNKNOWN_WORK
 
 
 class Verdict(NamedTuple):
@@ -32,6 +27,7 @@ class Verdict(NamedTuple):
     timeline: Timeline
     note: str = ""
     difference: Difference | None = None
+    rules: tuple[str, ...] = ()
 
 
 class PlayerPool:
@@ -88,8 +84,8 @@ class Judge:
             return Verdict("unsettled", timeline, f"{others} of {REPLAYS} replays had another result", difference)
         if (lateness := max(play.lateness for play in [ours, *replays])) > LATE_SECONDS * self._real_plays.slow:
             return Verdict("unsettled", timeline, f"a player was {lateness:.1f} s late", difference)
-        if rule := known_rule(difference):
-            return Verdict("known", timeline, rule.replace("_", " "), difference)
+        if rules := matching_rules(difference):
+            return Verdict("known", timeline, ", ".join(rules), difference, rules)
         if self._is_possible_in_nomad(timeline, ours.views):
             return Verdict("unsettled", timeline, "a further real server had our result", difference)
         return Verdict("differs", timeline, "", difference)
@@ -98,12 +94,3 @@ class Judge:
         """Where chance decides only in Nomad, three real servers often agree."""
         plays = [self._real_plays.start(timeline) for _ in range(LAST_REPLAYS)]
         return any(agreeing_steps(play.result().views, views) == len(timeline.steps) for play in plays if not play.exception())
-
-
-def known_rule(difference: Difference) -> str | None:
-    names = [rule.__name__ for rule in KNOWN_OF_CLUSTERS if rule(difference)]
-    for job in difference.timeline.jobs:
-        if all(key.startswith(job + " ") for key in difference.keys):
-            found = JobDifference(difference, job)
-            names += [rule.__name__ for rule in KNOWN_OF_ONE_JOB if rule(found)]
-    return names[0] if names else None

@@ -9,9 +9,9 @@ EXPECTED = [
     (r"^strict: .* cores value \(-1\) cannot be negative$", "2.0 rejects it, see the recording check-resources"),
     (r'^message: policy: Name="a\\u0000b"', "rejected requests: %00 in a path"),
     ("^lax: .*(Consul cluster|partition|[Ss]ecret|CSIPluginConfig|Action |Hostname|CNI|collision|Connect proxy)", "jobs: not validated"),
-    ("^lax: .*(null char|Missing job region|policy keys|_core|[Vv]ault_?[Gg]race|mismatched request namespace)", "rare mistakes"),
-    (r"^lax: .*(not an object type|UI description|\.CPU=null)", "rare mistakes"),
-    ("^strict: .*(=2147483648 |job task network: )", "rare mistakes"),
+    ("^lax: .*(null char|Missing job region|policy keys|_core|[Vv]ault_?[Gg]race|mismatched request namespace)", "rare mistakes: names"),
+    (r"^lax: .*(not an object type|UI description|\.CPU=null)", "rare mistakes: blocks and values"),
+    ("^strict: .*(=2147483648 |job task network: )", "rare mistakes: only NomadNodes rejects them"),
 ]
 
 

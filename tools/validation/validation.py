@@ -19,8 +19,8 @@ from concurrent.futures import ThreadPoolExecutor
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
 from cases import Case, all_cases
-from command_line import add_selection, checked_options, checked_version, new_parser
-from expected_findings import reason_for
+from command_line import add_selection, checked_options, checked_version, new_parser, print_matches
+from expected_findings import EXPECTED, reason_for
 from findings import Findings, difference_of, findings_of
 from http_api import DROPPED
 from secured_servers import new_secured_server
@@ -48,7 +48,7 @@ def compare(case: Case, real: Findings, ours: Findings, options: argparse.Namesp
     if options.program != "real" and (reason := reason_for(line)):
         if options.documented:
             print(f"expected {line} ({reason})")
-        return [verdict, "expected"]
+        return [verdict, "expected", reason]
     print(line)
     return [verdict, kind]
 
@@ -67,6 +67,7 @@ def main() -> int:
     counts: Counter[str] = Counter()
     for case, real_findings, our_findings in zip(cases, real, ours, strict=True):
         counts.update(compare(case, real_findings, our_findings, options))
+    print_matches((reason for _, reason in EXPECTED), counts)
     kinds = ", ".join(f"{counts[kind]} {kind}" for kind in (*FAILING_KINDS, "message", "warning", "expected"))
     print(f"Nomad accepted {counts['accepted']}, rejected {counts['rejected']} and dropped {counts['skipped']}. Differences: {kinds}")
     count = sum(counts[kind] for kind in FAILING_KINDS)
