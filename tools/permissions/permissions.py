@@ -16,8 +16,8 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
-from command_line import add_selection, checked_options, checked_version, new_parser
-from expected_outcomes import reason_for
+from command_line import add_selection, checked_options, checked_version, new_parser, print_matches
+from expected_outcomes import RULES, OutcomeDifference, matching_rule
 from guarded_cluster import GuardedCluster
 from operation import Operation
 from outcomes import Outcomes, outcomes_of
@@ -34,11 +34,10 @@ def play(program: str, version: str, operations: list[Operation]) -> list[Outcom
 
 
 def compare(operation: Operation, real: Outcomes, ours: Outcomes, options: argparse.Namespace) -> Counter[str]:
-    """Prints the differences, and counts the tokens as same, expected or differ."""
+    """Prints the differences, and counts the tokens as same, expected or differ. An expected one also counts for its rule."""
     if options.table:
         allowed = "; ".join(f"{token} {outcome}" for token, outcome in real.by_token.items() if outcome != "denied")
         print(f"table: {operation} (Nomad {real.usual}, ours {ours.usual}): {allowed}")
-    reason = None if options.program == "real" else reason_for(operation)
     counts: Counter[str] = Counter()
     for token, outcome in real.by_token.items():
         if outcome == "dropped":
@@ -46,12 +45,13 @@ def compare(operation: Operation, real: Outcomes, ours: Outcomes, options: argpa
         if outcome == "dropped" or token not in ours.by_token:
             continue
         line = f"{operation} with {token}: Nomad {outcome}, ours {ours.by_token[token]}"
+        found = OutcomeDifference(str(operation), token, outcome, ours.by_token[token])
         if outcome == ours.by_token[token]:
             counts["same"] += 1
-        elif reason:
-            counts["expected"] += 1
+        elif options.program != "real" and (rule := matching_rule(found)):
+            counts.update(["expected", rule])
             if options.documented:
-                print(f"expected: {line} ({reason})")
+                print(f"expected: {line} ({rule})")
         else:
             counts["differ"] += 1
             print(line)
@@ -76,8 +76,9 @@ def main() -> int:
     counts: Counter[str] = Counter()
     for operation, real_outcomes, our_outcomes in zip(operations, real, ours, strict=True):
         counts += compare(operation, real_outcomes, our_outcomes, options)
+    print_matches((rule.__name__ for rule in RULES), counts)
     print(f"{len(operations)} operations, {len(real_tokens)} tokens, {counts['expected']} expected differences")
-    print(f"{counts.total()} compared, {counts['differ']} differ")
+    print(f"{counts['same'] + counts['expected'] + counts['differ']} compared, {counts['differ']} differ")
     return 1 if counts["differ"] else 0
 
 
