@@ -36,7 +36,7 @@ def drain_misses_the_end(found: Difference) -> bool:
 
 
 def race_for_room(found: Difference) -> bool:
-    """Room for which several jobs compete: both want more, and each server gives the same places to another one."""
+    """Capacity for which several jobs compete: both want more, and each server gives the same places to another one."""
     jobs = list(found.timeline.jobs)
     for job in jobs:
         real, ours = len(places_of(found.real, [job])), len(places_of(found.ours, [job]))
@@ -47,7 +47,7 @@ def race_for_room(found: Difference) -> bool:
 
 
 def update_stops_unknown_work(found: Difference) -> bool:
-    """A scale or an update beside unknown allocations: Nomad can stop those of an old version, so their node goes down."""
+    """An update, also with canaries, while an allocation is unknown: Nomad can stop one of an old version, so its node goes down."""
     if not (job := only_job_of(found)):
         return False
     kept = job.only_ours

@@ -52,7 +52,7 @@ def failed_work_is_replaced_for_lost_work(found: JobDifference) -> bool:
 
 
 def failure_in_healthy_deployment(found: JobDifference) -> bool:
-    """Work that fails in a running deployment: Nomad does not replace it, even if the whole deployment is healthy."""
+    """An allocation that fails in a running deployment that is already healthy as a whole: Nomad does not replace it."""
     was_healthy = any(last.status == "running" and last.healthy >= last.total for last in found.before.deployments[-1:])
     is_queued_here = found.parts <= {"summary", "blocked"} and found.ours.queued == found.real.queued + 1
     return found.job.type == "service" and found.action == "fail" and was_healthy and is_queued_here

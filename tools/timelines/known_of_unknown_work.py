@@ -10,14 +10,14 @@ from views import Deployment
 
 
 def unknown_work_and_later_room(found: JobDifference) -> bool:
-    """Unknown allocations of a disconnected node: Nomad places nothing when room appears later."""
+    """An unknown allocation of a disconnected node, whose replacement finds no capacity: Nomad places nothing later."""
     had_waited = found.before.is_blocked and found.before.number("run", "unknown") > 0
     still_waits = found.real.number("run", "unknown") > 0 and not found.only_real
     return found.job.type == "service" and had_waited and still_waits and found.ours.live > found.real.live
 
 
 def replaced_unknown_work_counts(found: JobDifference) -> bool:
-    """Unknown allocations of a disconnected node: Nomad counts them, so fewer run after a scale-up or another loss."""
+    """An unknown allocation that was replaced: Nomad counts it, so fewer run after a scale-up or another loss."""
     unknown = found.before.number("run", "unknown")
     count = found.before.wanted
     was_replaced = found.job.type == "service" and unknown > 0 and found.before.live + unknown > count
@@ -26,7 +26,7 @@ def replaced_unknown_work_counts(found: JobDifference) -> bool:
 
 
 def unknown_work_is_queued_less(found: JobDifference) -> bool:
-    """Unknown allocations of a disconnected node: Nomad places nothing later, and so does not count them as queued."""
+    """Queued while the replacement of an unknown allocation waits for capacity: Nomad does not count the replacement."""
     real, ours = found.real, found.ours
     return (
         found.job.type == "service"
@@ -40,7 +40,7 @@ def unknown_work_is_queued_less(found: JobDifference) -> bool:
 
 
 def updated_unknown_work_is_not_replaced(found: JobDifference) -> bool:
-    """A scale or an update beside unknown allocations: Nomad does not replace one that a scale has updated in place."""
+    """A scale while an unknown allocation awaits its replacement: Nomad updates it in place, and does not replace it."""
     is_replaced_here = not found.only_real and all(alloc.is_live for alloc in found.only_ours)
     is_updated_there = len(found.only_real) == len(found.only_ours) and all(
         real.client == ours.client == "unknown" and real.node == ours.node and real.version > ours.version
@@ -50,7 +50,7 @@ def updated_unknown_work_is_not_replaced(found: JobDifference) -> bool:
 
 
 def deployment_waits_for_replaced_unknown_work(found: JobDifference) -> bool:
-    """A scale or an update beside unknown allocations: Nomad's DesiredTotal includes those that were replaced, so fewer can run."""
+    """The deployment of a scale or an update while a replaced allocation is unknown: Nomad's total includes it, so fewer can run."""
     unknown = max(side.number("run", "unknown") for side in (found.before, found.real))
     is_new = len(found.real.deployments) == len(found.ours.deployments) > len(found.before.deployments)
     excess = found.real.total - found.ours.total

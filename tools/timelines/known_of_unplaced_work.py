@@ -10,7 +10,7 @@ from views import nodes_of
 
 
 def limited_reschedule_without_room(found: JobDifference) -> bool:
-    """A limited reschedule whose first attempt finds no room: Nomad does not try it again."""
+    """A replacement that finds no capacity, if attempts are limited: Nomad does not try it again."""
     is_limited = found.job.type == "batch" or bool(found.job.reschedule_attempts)
     had_waited = found.before.is_blocked and found.before.failed > 0
     stays_failed = found.real.failed > found.ours.failed
@@ -19,14 +19,14 @@ def limited_reschedule_without_room(found: JobDifference) -> bool:
 
 
 def crashing_batch_work_is_given_up(found: JobDifference) -> bool:
-    """A limited reschedule that finds no room: the allocations of a crashing update take turns, and Nomad replaces fewer."""
+    """A replacement that finds no capacity, if attempts are limited: crashing allocations take turns, and Nomad replaces fewer."""
     lacks_room = found.before.is_blocked or found.ours.is_blocked
     has_more_attempts = {(alloc.desired, alloc.client) for alloc in found.only_ours} == {("stop", "failed")} and not found.only_real
     return found.job.type == "batch" and found.action == "crash" and lacks_room and has_more_attempts
 
 
 def further_attempt_of_batch_work(found: JobDifference) -> bool:
-    """A limited reschedule that finds no room: in Nomad, crashing batch work that has waited can get one more attempt."""
+    """A batch allocation that crashes repeatedly, and whose replacement has waited for capacity: Nomad can make one more attempt."""
     only_crashes = all(alloc.awaits_reschedule for alloc in found.only_ours)
     is_pending = found.parts == {"job"} and found.real.stored is not None and found.real.stored.status == "pending"
     has_more = len(found.only_real) > len(found.only_ours) and all(alloc.client == "failed" for alloc in found.only_real)
