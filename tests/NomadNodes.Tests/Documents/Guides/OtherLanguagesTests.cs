@@ -17,6 +17,18 @@ public sealed class OtherLanguagesTests
     [ToolsFact("pytest")]
     public Task Python_FailsAndThenPasses() => FollowAsync("python.md", "pytest", "1 passed");
 
+    [ToolsFact("pytest")]
+    public Task PythonProductionTest_Fails_IfThePolicyLacksAPermission() =>
+        ProductionTestShouldFailAsync("test_recycler.py", "policy = \"write\"", "policy = \"read\"", "HTTP Error 403");
+
+    [ToolsFact("pytest")]
+    public Task PythonProductionTest_Fails_IfTheServiceHasNoCertificate() =>
+        ProductionTestShouldFailAsync("recycler.py", "os.getenv(\"NOMAD_CLIENT_CERT\")", "None", "urlopen");
+
+    [ToolsFact("pytest")]
+    public Task PythonProductionTest_Fails_IfTheServiceDoesNotWaitForTheNewNode() =>
+        ProductionTestShouldFailAsync("recycler.py", "== \"new\"", "== \"old\"", "AssertionError: Expected … below");
+
     [ToolsFact("sh", "curl")]
     [Trait("Suite", "Plain")]
     public Task Shell_Passes() => FollowAsync("other-languages.md", "sh test.sh", "passed");
@@ -61,6 +73,13 @@ public sealed class OtherLanguagesTests
 
         Assert.True(code == 0, output);
         Assert.Contains("2 passed", output, StringComparison.Ordinal);
+    }
+
+    private static Task ProductionTestShouldFailAsync(string file, string correct, string wrong, string failure)
+    {
+        var run = Guide.RunsOf("python.md").Single(run => run.Command.Contains("VerifyClient", StringComparison.Ordinal));
+        Dictionary<string, string> files = new(run.Files) { [file] = run.Files[file].Replace(correct, wrong, StringComparison.Ordinal) };
+        return FollowAsync([run with { Files = files, Failure = failure }], "1 failed");
     }
 
     /// <summary>The tests download nothing, so a fake takes the place of the module.</summary>
