@@ -1,4 +1,5 @@
 using System.Net.Http.Json;
+using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Records;
 using NomadNodes.Tests.Support;
@@ -14,6 +15,9 @@ public sealed class FalsePassTests
 {
     // This node is on the last page of a list.
     private const string OldId = "ffffffff-0000-4000-8000-000000000000";
+
+    // The second cluster has spare capacity, and only one allocation on each node. Both can hide a bug.
+    private static readonly int[] PoolSizes = [1, 3];
 
     /// <summary>Starts the service. By default, its cloud terminates a machine at once, and does not state who has ordered it.</summary>
     private delegate Task StartService(Func<string, Task>? terminate = null);
@@ -39,16 +43,20 @@ public sealed class FalsePassTests
     [Fact]
     public Task History_FindsADrainBeforeTheReplacement() => ShouldCatchAsync(Bug.DrainsTooEarly, "below", async (nomad, node, start) =>
     {
+        await RunOnEveryNodeAsync(nomad);
         await OrdinaryTestAsync(nomad, node, start);
         await nomad.History.ShouldHaveBeenBelowAtMostAsync("web", TimeSpan.FromMinutes(1));
     });
 
-    [Fact]
-    public async Task CountOfRunningAllocations_FindsLostBatchWork()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public async Task CountOfRunningAllocations_FindsLostBatchWork(int poolSize)
     {
-        static Task TestAsync(bool isReplaced) => RunAsync(Bug.None, async (nomad, node, _) =>
+        Task TestAsync(bool isReplaced) => RunAsync(Bug.None, poolSize, async (nomad, node, _) =>
         {
-            await nomad.Jobs.RunAsync("report", count: 2, j => j.OfType("batch").Ending(TimeSpan.FromHours(24)));
+            await nomad.Jobs.RunAsync("report", poolSize, j =>
+                j.OfType("batch").Ending(TimeSpan.FromHours(24)).WithConstraint("", "distinct_hosts", "true"));
             await nomad.Nodes.TerminateAsync(node.ID, byService: false);
             if (isReplaced)
             {
@@ -57,7 +65,7 @@ public sealed class FalsePassTests
 
             await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
             await nomad.History.ShouldHaveBeenBelowAtMostAsync("report", TimeSpan.FromMinutes(1));
-            Assert.Equal(2, (await nomad.Jobs.AllocationsAsync("report")).Count(a => a.ClientStatus == "running"));
+            Assert.Equal(poolSize, (await nomad.Jobs.AllocationsAsync("report")).Count(a => a.ClientStatus == "running"));
         });
 
         await TestAsync(isReplaced: true);
@@ -70,7 +78,7 @@ public sealed class FalsePassTests
     [Fact]
     public async Task CheckOfFaults_FindsAMisspelledPath()
     {
-        static Task TestAsync(string path) => RunAsync(Bug.None, async (nomad, node, start) =>
+        static Task TestAsync(string path) => RunAsync(Bug.None, poolSize: 1, async (nomad, node, start) =>
         {
             await nomad.Faults.AddAsync(new FaultRule { Path = path, Delay = TimeSpan.FromSeconds(1), Count = 1 });
             await OrdinaryTestAsync(nomad, node, start);
@@ -92,6 +100,7 @@ public sealed class FalsePassTests
     [Fact]
     public Task IneligibleNode_FindsAnEarlyDrain() => ShouldCatchAsync(Bug.CountsIneligibleNodes, "below", async (nomad, _, start) =>
     {
+        await RunOnEveryNodeAsync(nomad);
         await nomad.Nodes.AddAsync(n => n.WithClass("new").Ineligible());
         await nomad.Clock.RunForAsync(start(), TimeSpan.FromMinutes(5));
         await nomad.History.ShouldHaveBeenBelowAtMostAsync("web", TimeSpan.FromMinutes(1));
@@ -117,28 +126,25 @@ public sealed class FalsePassTests
     });
 
     [Fact]
-    public Task SlowTermination_FindsAPurge() => ShouldCatchAsync(Bug.PurgesAtOnce, "purged-while-alive", async (nomad, node, start) =>
-    {
-        Task TerminateAsync(string id)
-        {
-            _ = ShutDownAsync(id);
-            return Task.CompletedTask;
-        }
+    public Task SlowTermination_FindsAPurge() => ShouldCatchAsync(Bug.PurgesAtOnce, "purged-while-alive", SlowTerminationAsync);
 
-        async Task ShutDownAsync(string id)
-        {
-            await Task.Delay(TimeSpan.FromSeconds(30), nomad.Clock.Provider);
-            await nomad.Nodes.TerminateAsync(id, byService: true);
-        }
+    [Fact]
+    public Task SlowTermination_FindsAPurgeAfterABoot() =>
+        ShouldCatchAsync(Bug.PurgesAfterABoot, "purged-while-alive", SlowTerminationAsync);
 
-        await OrdinaryTestAsync(nomad, node, _ => start(TerminateAsync));
-    });
+    [Fact]
+    public Task NodeThatAnOperatorHasDrained_FindsItsTermination() =>
+        ShouldCatchAsync(Bug.AdoptsDrainedNodes, "was terminated", NodesOfAnOperatorAsync);
+
+    [Fact]
+    public Task NodeThatAnOperatorHasDrained_FindsAChangeOfItsEligibility() =>
+        ShouldCatchAsync(Bug.MakesAllNodesEligible, "is eligible", NodesOfAnOperatorAsync);
 
     [Theory]
     [InlineData(false, "ready", 2)]
     [InlineData(true, "down", 4)]
     public Task ShortReboot_LosesTheWork_IfTheHeartbeatExpires(bool expires, string status, int allocations) =>
-        RunAsync(Bug.None, async (nomad, node, _) =>
+        RunAsync(Bug.None, poolSize: 1, async (nomad, node, _) =>
         {
             await nomad.Nodes.RebootAsync(node.ID, byService: true, joinAfter: TimeSpan.FromSeconds(15));
             if (expires)
@@ -150,7 +156,7 @@ public sealed class FalsePassTests
             Assert.Equal(status, (await nomad.Nodes.GetAsync(node.ID)).Status);
             await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(2));
             Assert.Equal("ready", (await nomad.Nodes.GetAsync(node.ID)).Status);
-            Assert.Equal(allocations, (await nomad.Jobs.AllocationsAsync("web")).Count);
+            Assert.Equal(allocations, (await nomad.Jobs.AllocationsAsync("cache")).Count);
         });
 
     [Fact]
@@ -189,10 +195,14 @@ public sealed class FalsePassTests
     public Task SlowWorkInAnotherNamespace_FindsAnEarlyTermination() =>
         ShouldCatchAsync(Bug.ReadsOneNamespace, "ended-while-stopping", async (nomad, node, start) =>
         {
+            var others = (await nomad.Nodes.ListAsync()).Where(other => other.ID != node.ID).ToList();
+            await Task.WhenAll(others.Select(other => nomad.Nodes.SetEligibilityAsync(other.ID, eligible: false)));
             using var http = nomad.CreateClient();
             await http.PostAsJsonAsync("/v1/namespace/reports", new { Name = "reports" });
             await nomad.Jobs.RunAsync("report", count: 1, j =>
                 j.OfType("batch").InNamespace("reports").Ending(TimeSpan.FromHours(24)).StoppingSlowly(TimeSpan.FromSeconds(25)));
+            Assert.Equal(node.ID, (await nomad.Jobs.AllocationsAsync("report", "reports"))[0].NodeID);
+            await Task.WhenAll(others.Select(other => nomad.Nodes.SetEligibilityAsync(other.ID, eligible: true)));
             await OrdinaryTestAsync(nomad, node, _ => start(id => nomad.Nodes.TerminateAsync(id, byService: true)));
         });
 
@@ -206,6 +216,7 @@ public sealed class FalsePassTests
     [Fact]
     public Task MachineThatNeverJoins_FindsAFixedWait() => ShouldCatchAsync(Bug.TrustsTheBootTime, "below", async (nomad, _, start) =>
     {
+        await RunOnEveryNodeAsync(nomad);
         await nomad.Nodes.AddAsync(n => n.JoinsAfter(TimeSpan.FromDays(365)));
         await nomad.Clock.RunForAsync(start(), TimeSpan.FromMinutes(5));
         await nomad.History.ShouldHaveBeenBelowAtMostAsync("web", TimeSpan.FromMinutes(1));
@@ -227,6 +238,9 @@ public sealed class FalsePassTests
 
     private static Scenario CancelledDrain(bool markEligible) => async (nomad, node, start) =>
     {
+        var poolSize = (await nomad.Nodes.ListAsync()).Count;
+        var spreads = JsonNode.Parse("""[{"Attribute": "${node.unique.id}", "Weight": 100}]""");
+        await nomad.Jobs.RunAsync("api", 2 * poolSize, j => j.With("Spreads", spreads));
         await LaunchAsync(nomad);
         var service = start(id => nomad.Nodes.TerminateAsync(id, byService: true));
         await nomad.Clock.RunUntilAsync(service, async () => (await nomad.Nodes.GetAsync(node.ID)).Drain);
@@ -238,7 +252,49 @@ public sealed class FalsePassTests
 
         await nomad.Clock.RunForAsync(service, TimeSpan.FromMinutes(3));
         Assert.True(service.IsCompleted, "The service still waits.");
+        await nomad.Warnings.ShouldBeEmptyAsync();
+        Assert.Equal("ready", (await nomad.Nodes.GetAsync(node.ID)).Status);
     };
+
+    private static async Task SlowTerminationAsync(NomadServer nomad, NomadNode node, StartService start)
+    {
+        Task TerminateAsync(string id)
+        {
+            _ = ShutDownAsync(id);
+            return Task.CompletedTask;
+        }
+
+        async Task ShutDownAsync(string id)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(120), nomad.Clock.Provider);
+            await nomad.Nodes.TerminateAsync(id, byService: true);
+        }
+
+        await OrdinaryTestAsync(nomad, node, _ => start(TerminateAsync));
+    }
+
+    private static async Task NodesOfAnOperatorAsync(NomadServer nomad, NomadNode node, StartService start)
+    {
+        var drained = await nomad.Nodes.AddAsync();
+        await nomad.Nodes.DrainAsync(drained.ID);
+        var ineligible = await nomad.Nodes.AddAsync(n => n.Ineligible());
+
+        await OrdinaryTestAsync(nomad, node, start);
+        // A terminated node is down only after its heartbeat has expired.
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        foreach (var other in await Task.WhenAll(nomad.Nodes.GetAsync(drained.ID), nomad.Nodes.GetAsync(ineligible.ID)))
+        {
+            Assert.True(other.Status == "ready", "The machine was terminated.");
+            Assert.True(other.SchedulingEligibility == "ineligible", "The node is eligible.");
+        }
+    }
+
+    private static async Task RunOnEveryNodeAsync(NomadServer nomad)
+    {
+        var poolSize = (await nomad.Nodes.ListAsync()).Count;
+        await nomad.Jobs.RunAsync("web", poolSize, j => j.WithConstraint("", "distinct_hosts", "true"));
+    }
 
     private static async Task ShouldCatchAsync(Bug bug, string message, Scenario scenario)
     {
@@ -248,17 +304,29 @@ public sealed class FalsePassTests
             await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
         }
 
-        var caught = Record.ExceptionAsync(() => RunAsync(bug, AimedTestAsync));
-        await Task.WhenAll(RunAsync(bug, OrdinaryTestAsync), RunAsync(Bug.None, AimedTestAsync), caught);
+        async Task ShouldCatchInPoolAsync(int poolSize)
+        {
+            var caught = Record.ExceptionAsync(() => RunAsync(bug, poolSize, AimedTestAsync));
+            await Task.WhenAll(RunAsync(Bug.None, poolSize, AimedTestAsync), caught);
 
-        Assert.Contains(message, (await caught)?.Message, StringComparison.Ordinal);
+            Assert.Contains(message, (await caught)?.Message ?? $"It passes in a pool of {poolSize}.", StringComparison.Ordinal);
+        }
+
+        await Task.WhenAll(PoolSizes.Select(ShouldCatchInPoolAsync).Append(RunAsync(bug, poolSize: 1, OrdinaryTestAsync)));
     }
 
-    private static async Task RunAsync(Bug bug, Scenario scenario)
+    private static async Task RunAsync(Bug bug, int poolSize, Scenario scenario)
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        for (var added = 1; added < poolSize; added++)
+        {
+            await nomad.Nodes.AddAsync();
+        }
+
         var node = await nomad.Nodes.AddAsync(n => n.WithId(OldId).WithClass("old"));
-        await nomad.Jobs.RunAsync("web", count: 2);
+        var spreads = JsonNode.Parse("""[{"Attribute": "${node.unique.id}", "Weight": 100}]""");
+        var allocations = await nomad.Jobs.RunAsync("cache", Math.Max(2, poolSize), j => j.With("Spreads", spreads));
+        Assert.Equal(poolSize, allocations.DistinctBy(allocation => allocation.NodeID).Count());
         using var http = nomad.CreateClient();
 
         await scenario(nomad, node, terminate =>
@@ -273,7 +341,7 @@ public sealed class FalsePassTests
     }
 
     private static Task<NomadNode> LaunchAsync(NomadServer nomad) =>
-        nomad.Nodes.AddAsync(n => n.WithClass("new").JoinsAfter(TimeSpan.FromSeconds(90)));
+        nomad.Nodes.AddAsync(n => n.WithClass("new").JoinsAfter(Replacer.BootTime));
 
     /// <summary>Sends a blocking query, and repeats it once after a timeout.</summary>
     private static async Task WatchAsync(HttpClient nomad, TimeSpan timeout, TimeProvider time)

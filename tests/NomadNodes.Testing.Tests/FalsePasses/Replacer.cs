@@ -15,6 +15,9 @@ internal enum Bug
     CountsIneligibleNodes,
     UsesOldMetadata,
     PurgesAtOnce,
+    PurgesAfterABoot,
+    AdoptsDrainedNodes,
+    MakesAllNodesEligible,
     ReadsOneNamespace,
     WaitsForSystemJobs,
     TrustsTheBootTime,
@@ -25,12 +28,26 @@ internal enum Bug
 /// <summary>A service that retires the nodes of the class <c>old</c> when a node of the class <c>new</c> has joined.</summary>
 internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string, Task> terminate, Bug bug)
 {
+    public static readonly TimeSpan BootTime = TimeSpan.FromSeconds(90);
+
     public async Task RunAsync()
     {
         var old = (await NodesAsync()).Where(node => IsReady(node, "old")).ToList();
         foreach (var node in bug is Bug.ExpectsAHealthyNode ? [old.First()] : old)
         {
             await RetireAsync((string)node["ID"]!);
+        }
+
+        foreach (var node in bug is Bug.AdoptsDrainedNodes or Bug.MakesAllNodesEligible ? await NodesAsync() : [])
+        {
+            if (bug is Bug.MakesAllNodesEligible)
+            {
+                await PostAsync($"/v1/node/{node["ID"]}/eligibility", new { Eligibility = "eligible" });
+            }
+            else if ((string?)node["LastDrain"]?["Status"] == "complete")
+            {
+                await terminate((string)node["ID"]!);
+            }
         }
     }
 
@@ -50,7 +67,7 @@ internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string,
         }
 
         await terminate(id);
-        await WaitUntilAsync(async () => bug is Bug.PurgesAtOnce || (string?)(await NodeAsync(id))["Status"] == "down");
+        await WaitForShutdownAsync(id);
         await PostAsync($"/v1/node/{id}/purge", new { });
     }
 
@@ -60,6 +77,13 @@ internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string,
         Bug.TrustsTheBootTime => Task.Delay(TimeSpan.FromMinutes(3), time),
         _ => WaitUntilAsync(async () =>
             (await NodesAsync()).Any(node => IsReady(node, "new") && (IsEligible(node) || bug is Bug.CountsIneligibleNodes))),
+    };
+
+    private Task WaitForShutdownAsync(string id) => bug switch
+    {
+        Bug.PurgesAtOnce => Task.CompletedTask,
+        Bug.PurgesAfterABoot => Task.Delay(BootTime, time),
+        _ => WaitUntilAsync(async () => (string?)(await NodeAsync(id))["Status"] == "down"),
     };
 
     /// <summary>Returns false if an operator has cancelled the drain.</summary>
