@@ -68,3 +68,11 @@ def test_further_deployment_is_excused_only_if_it_is_empty():
 
     assert rules_after(*situation, deployments(SUCCESSFUL, empty), {}) == ("down_node_becomes_eligible",)
     assert not rules_after(*situation, deployments(SUCCESSFUL, empty._replace(placed=1)), {})
+
+
+def test_deployment_may_stay_running_during_a_drain_only_in_nomad():
+    situation = Step("wait"), Job("service"), BLOCKED_VIEW | {"n1 node": Node("ready", "ineligible", "draining")}
+    running = deployments(SUCCESSFUL._replace(status="running"))
+
+    assert rules_after(*situation, running, {}) == ("drain_overtakes_deployment",)
+    assert not rules_after(*situation, {}, running)

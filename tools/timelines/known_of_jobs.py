@@ -47,10 +47,10 @@ def forced_drain_without_room(found: JobDifference) -> bool:
 
 
 def drain_overtakes_deployment(found: JobDifference) -> bool:
-    """An allocation that becomes healthy during both a drain and a deployment: if it moves first and finds no room, that stays open."""
+    """An allocation that becomes healthy during both a drain and a deployment: Nomad can move it first, and leave the deployment running."""
     is_draining = any(node.drain == "draining" for node in nodes_of(found.whole.before).values())
     return is_draining and found.ours.is_blocked and found.parts == {"deployments"} and found.differs_in_deployments_by(
-        lambda real, ours: {real.status, ours.status} == {"running", "successful"}
+        lambda real, ours: (real.status, ours.status) == ("running", "successful")
         and real._replace(status=ours.status) == ours
         and real.healthy >= real.total)
 
