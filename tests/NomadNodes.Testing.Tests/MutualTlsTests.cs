@@ -141,13 +141,13 @@ public sealed class MutualTlsTests : IDisposable
     {
         await using var nomad = await NomadServer.StartAsync(o => o.MutualTls = true);
         await using var other = await NomadServer.StartAsync(o => o.UseTls(new TlsSettings { Directory = _folder.FullName }));
-        var handler = CreateHandler(name => nomad.EnvironmentVariables[name]);
+        var handler = CreateHandler(name => (name == "NOMAD_CACERT" ? other : nomad).EnvironmentVariables[name]);
         handler.SslOptions.RemoteCertificateValidationCallback = (_, _, _, errors) => !verifies || errors == default;
-        using var http = new HttpClient(handler) { BaseAddress = other.Address };
+        using var http = new HttpClient(handler) { BaseAddress = nomad.Address };
 
         await Record.ExceptionAsync(() => http.GetStringAsync("/v1/nodes"));
 
-        await other.Requests.ShouldHaveAsync("GET", "/v1/nodes", requests);
+        await nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes", requests);
     }
 
     private static async Task<JsonArray> ExportNodesAsync(NomadServer nomad) =>
