@@ -154,10 +154,10 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
             : ("without a drain", null, DrainFirst);
     }
 
-    // On an eligible node, the canceled drain of another operator can be long past, and does not explain what the service has done.
+    // A cancellation can be long past. It counts if the drain was the service's, or if the service has found the node ineligible.
     private static bool FollowsCancellation(Node node, ClientRequests sent) =>
         node.LastDrain?.Status == DrainStatus.Canceled
-        && (sent.EndedDrain is not null || node.SchedulingEligibility == NodeEligibility.Ineligible);
+        && (sent.EndedDrain is not null || (node.SchedulingEligibility == NodeEligibility.Ineligible && !sent.MadeIneligible));
 
     private ClientRequests RequestsOf(UuidKey id) => _requests.GetValueOrDefault(id, ClientRequests.None);
 
@@ -168,25 +168,23 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
     {
         var id = UuidKey.Of(before.ID);
         var sent = RequestsOf(id);
-        var endedDrain = before.DrainStrategy is not null && after.DrainStrategy is null ? sent.OpenDrain : sent.EndedDrain;
-        if (request is not null && NodePaths.Of(request.Path) is NodePath.Drain)
+        if (before.DrainStrategy is not null && after.DrainStrategy is null)
+        {
+            sent = sent with { EndedDrain = sent.OpenDrain, OpenDrain = null, FailedDrain = null };
+        }
+        else if (request is not null && NodePaths.Of(request.Path) is NodePath.Drain)
         {
             sent = sent with { OpenDrain = after.DrainStrategy is null ? null : RequestText.Of(request), FailedDrain = null };
-        }
-        else if (before.DrainStrategy is not null && after.DrainStrategy is null)
-        {
-            sent = sent with { OpenDrain = null, FailedDrain = null };
         }
 
         if (before.SchedulingEligibility != after.SchedulingEligibility)
         {
             // A node that is eligible again has left its maintenance.
             sent = after.SchedulingEligibility == NodeEligibility.Eligible
-                ? ClientRequests.None
-                : sent with { MadeIneligible = request is not null };
+                ? ClientRequests.None with { EndedDrain = sent.EndedDrain }
+                : sent with { MadeIneligible = request is not null, EndedDrain = null };
         }
 
-        sent = sent with { EndedDrain = endedDrain };
         if (sent == ClientRequests.None)
         {
             _requests.Remove(id);
@@ -218,7 +216,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
 
     /// <param name="OpenDrain">The last request for the open drain, or null.</param>
     /// <param name="FailedDrain">The last drain request if it has had no effect, or null.</param>
-    /// <param name="EndedDrain">The last request for the drain that has ended most recently, or null.</param>
+    /// <param name="EndedDrain">The last request for the drain that has ended, or null. The next maintenance clears it.</param>
     private sealed record ClientRequests(string? OpenDrain, string? FailedDrain, string? EndedDrain, bool MadeIneligible)
     {
         public static ClientRequests None { get; } = new(null, null, null, false);

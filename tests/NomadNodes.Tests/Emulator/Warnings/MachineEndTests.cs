@@ -35,6 +35,8 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("drain cancel save restore terminate:true", Canceled)]
     [InlineData("test-drain test-cancel-ineligible reboot:true", Canceled)]
     [InlineData("test-drain test-cancel 5m terminate:true", NoDrain)]
+    [InlineData("test-drain test-cancel 5m cordon terminate:true", NoDrain)]
+    [InlineData("drain cancel 5m cordon terminate:true", NoDrain)]
     [InlineData("drain cancel failed-drain terminate:true", Failed)]
     [InlineData("drain test-cancel-ineligible terminate purge", "Check that LastDrain.Status is complete")]
     [InlineData("cordon terminate purge", Purged)]
