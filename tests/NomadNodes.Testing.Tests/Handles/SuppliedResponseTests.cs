@@ -27,7 +27,7 @@ public sealed class SuppliedResponseTests
     {
         await using var nomad = await NomadServer.StartAsync(o => (o.Acl, o.MutualTls) = (true, true));
         using var http = nomad.CreateClient();
-        using var added = await http.PutAsJsonAsync("/_emulator/faults", JsonNode.Parse(Rules));
+        using var added = await http.PostAsJsonAsync("/_emulator/faults", JsonNode.Parse(Rules));
 
         using var supplied = await SendAsync();
         await nomad.State.ResetAsync();

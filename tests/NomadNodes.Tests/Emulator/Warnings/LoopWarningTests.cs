@@ -389,6 +389,16 @@ public sealed class LoopWarningTests : WarningTest
     }
 
     [Fact]
+    public async Task SuppliedReadInALoop_IsABusyLoop()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 200, "Text": "{}"}""");
+
+        await RepeatAsync(ReadLimit + 1, "/v1/var/leader");
+
+        await SingleAsync("busy-loop");
+    }
+
+    [Fact]
     public async Task DifferentWritesThatFail_AreNoRetries()
     {
         await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 500}""");
