@@ -10,8 +10,8 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Http;
-using NomadNodes.Tests.Support;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;
 

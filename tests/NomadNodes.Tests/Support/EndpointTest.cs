@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Mvc.Testing;
+using NomadNodes.Storage;
 
 namespace NomadNodes.Tests.Support;
 
@@ -32,6 +33,8 @@ public abstract class EndpointTest : IAsyncLifetime
 
     private string SeedFile => Path.Combine(_folder, "seed.json");
 
+    private string DataDirectory => Path.Combine(_folder, "data");
+
     public async Task InitializeAsync()
     {
         await File.WriteAllTextAsync(SeedFile, Seed);
@@ -40,7 +43,7 @@ public abstract class EndpointTest : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        await _factory.DisposeAsync();
+        await StopProgramAsync();
         Directory.Delete(_folder, recursive: true);
     }
 
@@ -56,7 +59,7 @@ public abstract class EndpointTest : IAsyncLifetime
     /// <summary>Stops the program, and starts it again with the same SQLite file.</summary>
     protected async Task RestartAsync()
     {
-        await _factory.DisposeAsync();
+        await StopProgramAsync();
         _factory = new();
         Client = StartProgram();
     }
@@ -65,7 +68,7 @@ public abstract class EndpointTest : IAsyncLifetime
 
     private HttpClient StartProgram() => _factory
         .WithWebHostBuilder(host => host
-            .UseSetting("Data:Directory", Path.Combine(_folder, "data"))
+            .UseSetting("Data:Directory", DataDirectory)
             .UseSetting("Seed", SeedFile)
             // Only the test changes the cluster.
             .UseSetting("Simulation:Mode", "manual")
@@ -73,4 +76,13 @@ public abstract class EndpointTest : IAsyncLifetime
             .UseSetting("Control:Access", "any")
             .UseSetting("Log:Level", "off"))
         .CreateClient();
+
+    // The factory does not wait for the program's entry point, which can still be closing the database.
+    private async Task StopProgramAsync()
+    {
+        await _factory.DisposeAsync();
+        await Timeouts.WaitUntilAsync(IsDataDirectoryFree);
+    }
+
+    private bool IsDataDirectoryFree() => Record.Exception(() => DirectoryLock.Take(DataDirectory).Dispose()) is null;
 }
