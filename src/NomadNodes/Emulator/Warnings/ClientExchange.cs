@@ -11,7 +11,7 @@ internal sealed record ClientExchange(
     /// <summary>Gets the call of a watch, or of a request that a condition concerns. Other requests have none.</summary>
     public ClientCall? Call { get; init; }
 
-    /// <summary>Gets whether the client has received the status 200.</summary>
+    /// <summary>Gets whether the client has received the status 200 from the server, and not from a fault rule.</summary>
     public bool HasSucceeded => End is RequestEnd.Answered && Context.Response.StatusCode == StatusCodes.Status200OK;
 
     /// <summary>Gets the header X-Nomad-Index of the response, or null.</summary>

@@ -216,7 +216,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
 
     /// <param name="OpenDrain">The last request for the open drain, or null.</param>
     /// <param name="FailedDrain">The last drain request if it has had no effect, or null.</param>
-    /// <param name="EndedDrain">The last request for the drain that has ended, or null. The next maintenance clears it.</param>
+    /// <param name="EndedDrain">The last request for the drain that has ended, until the node becomes ineligible again.</param>
     private sealed record ClientRequests(string? OpenDrain, string? FailedDrain, string? EndedDrain, bool MadeIneligible)
     {
         public static ClientRequests None { get; } = new(null, null, null, false);
