@@ -74,7 +74,9 @@ internal sealed class RunningHost : IAsyncDisposable
         }
         catch (Exception error)
         {
-            await app.DisposeAsync();
+            // A test host resolves a service before it waits for the start, so a disposed container would hide this error.
+            IAsyncDisposable opened = options.IsUnderTestHost ? app.Services.GetRequiredService<DefaultCluster>() : app;
+            await opened.DisposeAsync();
             if (error.GetBaseException() is not SocketException socket)
             {
                 throw;

@@ -16,7 +16,7 @@ public sealed partial class HelpTests
         var (_, output, _) = await AgentProcess.RunAsync(directory, ["--help"]);
 
         var settings = Setting().Matches(output);
-        Assert.Equal(6, settings.Count);
+        Assert.Equal(7, settings.Count);
         Assert.All(settings, setting => Assert.Equal(defaults[setting.Groups[1].Value], setting.Groups[2].Value, ignoreCase: true));
         Assert.Contains($":{defaults["Http:Port"]}/_emulator/docs", output, StringComparison.Ordinal);
     }
@@ -33,6 +33,22 @@ public sealed partial class HelpTests
 
         Assert.Equal(0, code);
         Assert.Contains(expected, output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--Http:Port 4700 --help", true)]
+    [InlineData("--Data:Directory= -h --Seed empty", true)]
+    [InlineData("--Http:Port -help", true)]
+    [InlineData("exec --Seed empty --help -- missing-program", true)]
+    [InlineData("exec --Seed empty -- missing-program --help", false)]
+    [InlineData("--Seed empty exec -- missing-program --help", false)]
+    public async Task HelpAfterASetting_IsPrinted_UnlessItBelongsToTheUsersCommand(string line, bool isPrinted)
+    {
+        using var directory = new AgentDirectory();
+
+        var (code, output, _) = await AgentProcess.RunAsync(directory, line.Split(' '));
+
+        Assert.Equal((isPrinted, isPrinted), (code == 0, output.Contains("Usage:", StringComparison.Ordinal)));
     }
 
     [Fact]
