@@ -16,6 +16,7 @@ public sealed class ServerAppOptions
 
     /// <summary>
     /// Gets the delegate that receives the lines of the log, one at a time and from any thread. Null writes them to standard output.
+    /// The delegate runs in the execution context of the code that has started the server, and its exceptions are ignored.
     /// </summary>
     public Action<string>? Log { get; init; }
 }
