@@ -1,30 +1,21 @@
 // @ts-check
 // Requests to the server, for the cluster that the page's address names (?cluster=suite-1).
-import { get, onAddress, set } from "./address.js";
+import { aclHeader, askForToken, tokenHeaderOf, tokenHeaders } from "./tokens.js";
 
 export const cluster = new URLSearchParams(location.search).get("cluster");
 
 /** Where a client that cannot set a header reaches the cluster. */
 export const clientAddress = cluster ? `${location.protocol}//${cluster}.localhost${location.port && `:${location.port}`}` : location.origin;
 
-const tokenHeaders = ["X-Emulator-Token", "X-Nomad-Token"];
-
-// The fixture's link has the tokens. They leave the address, so that it can be shared.
-onAddress(() => {
-  for (const name of tokenHeaders) {
-    if (!get(name)) continue;
-    sessionStorage.setItem(name, get(name));
-    set({ [name]: "" }, undefined, true);
-  }
-});
-
-/** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null}} Options */
+/** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null, waitsForToken?: boolean}} Options */
 
 /**
  * Sends a request. It does not appear in the request journal, and no fault applies to it.
- * @param {string} path @param {Options} [options]
+ * If it is denied, the page asks for a token. With waitsForToken, it is then sent again.
+ * @param {string} path @param {Options} [options] @returns {Promise<Response>}
  */
-export async function request(path, { method = "GET", body, signal, cluster: target = cluster } = {}) {
+export async function request(path, options = {}) {
+  const { method = "GET", body, signal, cluster: target = cluster, waitsForToken } = options;
   /** @type {Record<string, string>} */
   const headers = { "X-Emulator-Unseen": "dashboard" };
   if (target) headers["X-Emulator-Cluster"] = target;
@@ -36,12 +27,29 @@ export async function request(path, { method = "GET", body, signal, cluster: tar
   const response = await fetch(path, { method, headers, signal, body: body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body) });
   if (response.ok) return response;
   const text = await response.text();
-  if (response.status === 403) document.dispatchEvent(new CustomEvent("token-needed", { detail: path.startsWith("/v1/") ? tokenHeaders[1] : tokenHeaders[0] }));
+  if (response.status === 403) {
+    const header = tokenHeaderOf(path);
+    const hasNewerToken = (sessionStorage.getItem(header) ?? "") !== (headers[header] ?? "");
+    if (hasNewerToken) return request(path, options);
+    const entered = askForToken(header);
+    if (waitsForToken && await entered) return request(path, options);
+  }
+
   throw new Error(messageOf(text) || `${response.status} ${response.statusText}`);
 }
 
 /** The JSON of a response. @param {string} path @param {Options} [options] */
 export const json = async (path, options) => (await request(path, options)).json();
+
+/** Reads what an action of the user needs, or shows the error. @param {string} path @returns {Promise<Response | null>} */
+export async function readForAction(path) {
+  try {
+    return await request(path, { waitsForToken: true });
+  } catch (error) {
+    announce([curl("GET", path)], error);
+    return null;
+  }
+}
 
 /** The control API lists errors in JSON; Nomad's own errors are plain text. @param {string} text */
 function messageOf(text) {
@@ -105,7 +113,8 @@ export function curl(method, path, body) {
   if (method !== "GET") parts.push("-X", method);
   parts.push(quote(location.origin + path));
   if (cluster) parts.push("-H", quote(`X-Emulator-Cluster: ${cluster}`));
-  const [header, variable] = path.startsWith("/v1/") ? [tokenHeaders[1], "NOMAD_TOKEN"] : [tokenHeaders[0], "NOMADNODES_Control__Token"];
+  const header = tokenHeaderOf(path);
+  const variable = header === aclHeader ? "NOMAD_TOKEN" : "NOMADNODES_Control__Token";
   if (sessionStorage.getItem(header)) parts.push("-H", `"${header}: $${variable}"`);
   if (body !== undefined) parts.push("-d", quote(typeof body === "string" ? body : JSON.stringify(body)));
   return parts.join(" ");

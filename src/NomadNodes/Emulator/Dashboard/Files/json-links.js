@@ -1,6 +1,6 @@
 // @ts-check
 // A link to Nomad's API opens in a dialog. The browser would send it without the token and the cluster, and the journal would record it.
-import { announce, curl, request } from "./api.js";
+import { curl, readForAction } from "./api.js";
 import { show } from "./dialog.js";
 import { html } from "./html.js";
 import { plural, targetText } from "./text.js";
@@ -11,13 +11,10 @@ document.addEventListener("click", async event => {
   const target = event.target instanceof Element && event.target.closest("a[href^='/v1/']")?.getAttribute("href");
   if (!target) return;
   event.preventDefault();
-  const command = curl("GET", target);
-  try {
-    const text = await (await request(target)).text();
-    const rest = text.length - mostCharacters;
-    show(`GET ${targetText(target)}`, html`<code>${command}</code><pre class="tall" tabindex="0">${text.slice(0, mostCharacters)}</pre>
-      ${rest > 0 && html`<p class="hint">${plural(rest, "more character")} not shown. The command prints all.</p>`}`);
-  } catch (error) {
-    announce([command], error);
-  }
+  const response = await readForAction(target);
+  if (!response) return;
+  const text = await response.text();
+  const rest = text.length - mostCharacters;
+  show(`GET ${targetText(target)}`, html`<code>${curl("GET", target)}</code><pre class="tall" tabindex="0">${text.slice(0, mostCharacters)}</pre>
+    ${rest > 0 && html`<p class="hint">${plural(rest, "more character")} not shown. The command prints all.</p>`}`);
 });

@@ -1,6 +1,6 @@
 // @ts-check
 // The dialogs that create, edit and delete a node pool. The server validates; its errors appear in the dialog.
-import { act, announce, curl, json } from "./api.js";
+import { act, readForAction } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html } from "./html.js";
@@ -31,9 +31,11 @@ export async function createPool() {
 
 /** @param {string} name @returns {Promise<void>} */
 export async function editPool(name) {
-  /** @type {ApiPool | undefined} */
-  const pool = await json(pathOf(name)).catch(error => announce([curl("GET", pathOf(name))], error));
-  if (pool) await ask(`Edit ${name}`, fieldsOf(pool), "Save", async form => act("PUT", pathOf(name), bodyOf(name, form, pool)));
+  const response = await readForAction(pathOf(name));
+  if (!response) return;
+  /** @type {ApiPool} */
+  const pool = await response.json();
+  await ask(`Edit ${name}`, fieldsOf(pool), "Save", async form => act("PUT", pathOf(name), bodyOf(name, form, pool)));
 }
 
 /** @param {string} name @returns {Promise<void>} */

@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-state>: seeds, named snapshots, clusters, and the whole state as a file.
-import { act, announce, cluster, curl, request } from "./api.js";
+import { act, announce, cluster, curl, readForAction, request } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html, render } from "./html.js";
@@ -49,7 +49,7 @@ customElements.define("nn-state", class extends HTMLElement {
       case "restore": await restore(name); break;
       case "forget": await confirm(`Delete ${name}`, "Removes this snapshot. The cluster stays as it is.", "Delete", () => act("DELETE", `/_emulator/snapshots/${name}`)); break;
       case "delete": {
-        const nodes = await request("/v1/nodes", { cluster: name }).then(response => response.json()).catch(() => null);
+        const nodes = await request("/v1/nodes", { cluster: name, waitsForToken: true }).then(response => response.json()).catch(() => null);
         const text = `Removes this cluster with ${nodes ? plural(nodes.length, "node") : "its nodes"} and all of its jobs and snapshots.`;
         if (await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", `/_emulator/clusters/${name}`)) && name === cluster) location.search = "";
         break;
@@ -69,8 +69,10 @@ customElements.define("nn-state", class extends HTMLElement {
         break;
       }
       case "download": {
+        const response = await readForAction("/_emulator/state");
+        if (!response) break;
         // Not parsed: JavaScript would round times in nanoseconds.
-        const file = await (await request("/_emulator/state")).blob();
+        const file = await response.blob();
         const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: `${cluster ?? "cluster"}.json` });
         link.click();
         URL.revokeObjectURL(link.href);
