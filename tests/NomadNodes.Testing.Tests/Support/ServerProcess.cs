@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Support;
 
@@ -7,9 +8,9 @@ internal sealed class ServerProcess : IDisposable
 {
     private const string Before = " answers at ";
 
-    private readonly Process _process;
+    private readonly ChildProcess _process;
 
-    private ServerProcess(Process process, Uri address)
+    private ServerProcess(ChildProcess process, Uri address)
     {
         _process = process;
         Address = address;
@@ -31,20 +32,35 @@ internal sealed class ServerProcess : IDisposable
             "empty",
             .. settings,
         ];
-        var process = Process.Start(new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
+        var process = new ChildProcess(new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", args)
         {
             RedirectStandardOutput = true,
-        })!;
-        using var timeout = new CancellationTokenSource(Timeouts.TooLong);
-        var banner = await process.StandardOutput.ReadLineAsync(timeout.Token)
-            ?? throw new InvalidOperationException("The server said nothing.");
-        return new ServerProcess(process, new Uri(banner[(banner.IndexOf(Before, StringComparison.Ordinal) + Before.Length)..]));
+        });
+        try
+        {
+            return new ServerProcess(process, await ReadAddressAsync(process.StandardOutput));
+        }
+        catch
+        {
+            process.Dispose();
+            throw;
+        }
     }
 
-    public void Dispose()
+    public void Dispose() => _process.Dispose();
+
+    // A warning can come before the banner.
+    private static async Task<Uri> ReadAddressAsync(StreamReader output)
     {
-        _process.Kill();
-        _process.WaitForExit();
-        _process.Dispose();
+        using var timeout = new CancellationTokenSource(Timeouts.TooLong);
+        while (await output.ReadLineAsync(timeout.Token) is { } line)
+        {
+            if (line.Split(Before) is [_, var address])
+            {
+                return new Uri(address);
+            }
+        }
+
+        throw new InvalidOperationException("The server has ended without a banner.");
     }
 }

@@ -47,7 +47,7 @@ public sealed class CrashTests : IDisposable
         start.ArgumentList.Add("exec");
         start.ArgumentList.Add(Path.Combine(AppContext.BaseDirectory, "NomadNodes.CrashWriter.dll"));
         start.ArgumentList.Add(_directory.Path);
-        using var writer = Process.Start(start)!;
+        using var writer = new ChildProcess(start);
         string? newest = null;
         for (var i = 0; i < lines; i++)
         {
