@@ -43,12 +43,9 @@ public sealed class ConnectionLimitTests
     {
         using var log = new ListLogger();
 
-        var possible = ConnectionLimit.Of(long.MaxValue, log);
+        ConnectionLimit.Update(long.MaxValue, log);
 
-        Assert.InRange(possible, 1, int.MaxValue);
-        Assert.Contains(
-            $"accepts {possible} connections at the same time instead of {long.MaxValue} (Http:Limits:MaxConnections)",
-            Assert.Single(log.Entries).Text,
-            StringComparison.Ordinal);
+        Assert.InRange(ConnectionLimit.Process.Possible, 1, int.MaxValue);
+        Assert.Matches($@"accepts \d+ connections at the same time instead of {long.MaxValue} ", Assert.Single(log.Entries).Text);
     }
 }

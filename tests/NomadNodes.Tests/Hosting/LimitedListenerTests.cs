@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using NomadNodes.Hosting;
 using NomadNodes.Tests.Support;
@@ -13,12 +13,14 @@ public sealed class LimitedListenerTests
     private readonly ConnectionCount _count = new();
 
     [Theory]
-    [InlineData(100, 2)]
-    [InlineData(2, 100)]
-    public async Task SurplusConnections_AreClosed_BeforeTheNextIsAccepted(long limitOfPort, long limitOfProcess)
+    [InlineData(100, 2, "ulimit -n")]
+    [InlineData(2, 100, "Http:Limits:MaxConnections")]
+    public async Task SurplusConnections_AreClosed_BeforeTheNextIsAccepted(long limitOfPort, long limitOfProcess, string advice)
     {
         _count.Possible = limitOfProcess;
-        var factory = new LimitedListenerFactory(Options.Create(new SocketTransportOptions()), limitOfPort, NullLoggerFactory.Instance)
+        using var log = new ListLogger();
+        using var logs = new LoggerFactory([log]);
+        var factory = new LimitedListenerFactory(Options.Create(new SocketTransportOptions()), limitOfPort, logs)
         {
             Process = _count,
         };
@@ -36,6 +38,7 @@ public sealed class LimitedListenerTests
         Assert.Same(closed, await Task.WhenAny(closed, next));
         await Assert.ThrowsAnyAsync<IOException>(() => closed);
         Assert.False(next.IsCompleted);
+        Assert.Contains(advice, Assert.Single(log.Warnings), StringComparison.Ordinal);
 
         await left.DisposeAsync();
         // The client can see the end of the surplus connection before the listener has counted it.

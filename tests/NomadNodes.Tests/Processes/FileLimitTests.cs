@@ -14,22 +14,28 @@ public sealed class FileLimitTests : IDisposable
     public async Task Server_LivesOn_IfMoreClientsConnectThanItCanOpenFiles()
     {
         _directory.Program = ["prlimit", "--nofile=512", .. _directory.Program];
-        _directory.Environment["NOMADNODES_Log__Level"] = "error";
         using var agent = await AgentProcess.StartAsync(_directory);
+        // The log would fill the pipe.
+        var end = agent.EndAsync();
         using var http = agent.CreateClient();
         using var created = await http.PostAsync(
             new Uri("/_emulator/clusters/other", UriKind.Relative), new StringContent("""{"Port": 0}"""));
         var other = (await created.Content.ReadFromJsonAsync<JsonElement>()).GetProperty("Address").GetString()!;
         // All ports of a process share its limit.
         int[] ports = [agent.Address.Port, new Uri(other).Port];
-        var clients = Enumerable.Range(0, 1_500).Select(_ => new TcpClient()).ToList();
+        var clients = Enumerable.Range(0, 1_000).Select(_ => new TcpClient()).ToList();
         // All at once: they come faster than the server can close those that are too many.
         await Task.WhenAll(clients.Select((client, i) => ConnectAsync(client, ports[i % 2])));
+        await Timeouts.WaitUntilAsync(() => !HasResponse(agent.Address.Port));
         clients.ForEach(client => client.Dispose());
 
         await Timeouts.WaitUntilAsync(() => HasResponse(agent.Address.Port));
         agent.Terminate();
-        Assert.Equal(0, (await agent.EndAsync()).Code);
+        var (code, log, _) = await end;
+        Assert.Equal(0, code);
+        Assert.Contains("because the process can open 512 files", log, StringComparison.Ordinal);
+        Assert.Contains("was closed, because the process's limit of open files", log, StringComparison.Ordinal);
+        Assert.DoesNotContain("Raise Http:Limits:MaxConnections", log, StringComparison.Ordinal);
     }
 
     public void Dispose() => _directory.Dispose();
@@ -52,7 +58,7 @@ public sealed class FileLimitTests : IDisposable
         {
             return RawHttp.Exchange(port, "GET /v1/status/leader").Status == 200;
         }
-        catch (IOException)
+        catch (Exception error) when (error is IOException or SocketException)
         {
             // The connection is refused, because some of the others are still open.
             return false;

@@ -46,8 +46,9 @@ internal static class WebServerSetup
             .AddSingleton<IConnectionListenerFactory>(services =>
             {
                 var logs = services.GetRequiredService<ILoggerFactory>();
-                var maxConnections = ConnectionLimit.Of(http.MaxConnections, logs.CreateLogger("http"));
-                return new LimitedListenerFactory(services.GetRequiredService<IOptions<SocketTransportOptions>>(), maxConnections, logs)
+                ConnectionLimit.Update(http.MaxConnections, logs.CreateLogger("http"));
+                var sockets = services.GetRequiredService<IOptions<SocketTransportOptions>>();
+                return new LimitedListenerFactory(sockets, http.MaxConnections, logs)
                 {
                     MaxPerClient = http.MaxConnectionsPerClient,
                 };
