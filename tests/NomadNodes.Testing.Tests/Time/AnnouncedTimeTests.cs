@@ -29,8 +29,15 @@ public sealed class AnnouncedTimeTests
         await nomad.Nodes.AddAsync(n => n.JoinsAfter(Tick));
         using var list = await http.GetAsync("/v1/nodes");
         var index = Math.Max(1, ulong.Parse(list.Headers.GetValues("X-Nomad-Index").Single(), null));
-        var watchers = Task.WhenAll(Enumerable.Range(0, Crowd).Select(_ => WatchAsync()));
-        await nomad.Requests.WaitForWatchersAsync("/v1/nodes", Crowd);
+        List<Task<DateTimeOffset>> waiting = [];
+        while (waiting.Count < Crowd)
+        {
+            // macOS lets only 128 connections wait to be accepted.
+            waiting.AddRange(Enumerable.Range(0, 50).Select(_ => WatchAsync()));
+            await nomad.Requests.WaitForWatchersAsync("/v1/nodes", waiting.Count);
+        }
+
+        var watchers = Task.WhenAll(waiting);
 
         await (call switch
         {

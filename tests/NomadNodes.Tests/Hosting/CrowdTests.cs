@@ -14,7 +14,8 @@ public sealed class CrowdTests : IAsyncLifetime, IDisposable
 {
     private const int Writers = 20;
 
-    private readonly int _readers = Histories.Count(quick: 100, full: 100);
+    // Followers, watchers and writers connect at once, and macOS lets only 128 connections wait to be accepted.
+    private readonly int _readers = Histories.Count(quick: 40, full: 40);
     private readonly TestServer _server = new();
     private readonly HttpClient _client = new(new SocketsHttpHandler { MaxConnectionsPerServer = int.MaxValue })
     {

@@ -11,7 +11,7 @@ internal sealed class TestCertificates : IDisposable
     internal TestCertificates()
     {
         using var rootKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var rootRequest = new CertificateRequest("CN=test root", rootKey, HashAlgorithmName.SHA256);
+        var rootRequest = new CertificateRequest(UniqueSubject("test root"), rootKey, HashAlgorithmName.SHA256);
         rootRequest.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         rootRequest.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign, true));
         var (from, until) = (DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
@@ -51,7 +51,7 @@ internal sealed class TestCertificates : IDisposable
     internal string WriteChain()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=test intermediate", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(UniqueSubject("test intermediate"), key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         using var intermediate = request.Create(Root, Root.NotBefore, Root.NotAfter, [1]);
         using var leaf = new CertificateRequest(Leaf.SubjectName, Leaf.PublicKey, HashAlgorithmName.SHA256)
@@ -67,4 +67,7 @@ internal sealed class TestCertificates : IDisposable
         Leaf.Dispose();
         Directory.Delete(Folder, recursive: true);
     }
+
+    // Windows keeps each authority that was sent, and builds no chain if about 50 have the same subject.
+    private static string UniqueSubject(string name) => $"CN={name}, OU={Guid.NewGuid():N}";
 }
