@@ -10,7 +10,7 @@ namespace NomadNodes.Conformance.Replay;
 /// </summary>
 internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = null) : IAsyncDisposable
 {
-    private const string UrlVariable = "NOMADNODES_CONFORMANCE_URL";
+    private const string UrlVariable = "CONFORMANCE_URL";
 
     /// <summary>Null unless the scenarios are to run against a server elsewhere, one at a time.</summary>
     public static Uri? External { get; } =
