@@ -12,6 +12,8 @@ from code_blocks import code_blocks
 
 folder, reference, *guides = map(pathlib.Path, sys.argv[1:])
 blocks = [(page, block.text) for page in [reference, *guides] for block in code_blocks(page) if block.language == "csharp"]
+# No package has the program's entry point, so ExampleTests runs this example.
+blocks = [(page, block) for page, block in blocks if "WebApplicationFactory<Program>" not in block]
 # The first block has the namespaces of all examples.
 _, usings = blocks.pop(0)
 methods = ""

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Mvc.Testing;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
 using NomadNodes.Settings;
@@ -9,8 +10,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Testing.Tests;
 
 /// <summary>
-/// Runs the first C# example of the README files, docs/acls.md, docs/add-and-fail-nodes.md and docs/node-pools.md. Each must be in this
-/// file line by line.
+/// Runs the first C# example of some pages or sections. Each must be in this file line by line.
 /// </summary>
 public sealed partial class ExampleTests
 {
@@ -19,15 +19,16 @@ public sealed partial class ExampleTests
     [InlineData("docs/acls.md")]
     [InlineData("docs/add-and-fail-nodes.md")]
     [InlineData("docs/node-pools.md")]
+    [InlineData("docs/testing.md", "Host the server with WebApplicationFactory")]
     [InlineData("src/NomadNodes/README.md")]
     [InlineData("src/NomadNodes.Filtering/README.md")]
     [InlineData("src/NomadNodes.Testing/README.md")]
-    public void Page_HasTheExampleOfThisFile(string page)
+    public void Page_HasTheExampleOfThisFile(string page, string? section = null)
     {
         var source = File.ReadLines(Repository.PathOf("tests", "NomadNodes.Testing.Tests", $"{nameof(ExampleTests)}.cs"))
             .Select(line => line.Trim())
             .ToHashSet();
-        var example = CodeBlock.AllOf(page, "csharp")[0].Lines
+        var example = CodeBlock.AllOf(page, "csharp").First(block => section is null || block.Section == section).Lines
             .Where(line => !line.StartsWith("using NomadNodes", StringComparison.Ordinal))
             .ToList();
 
@@ -179,6 +180,19 @@ public sealed partial class ExampleTests
         using var response = await http.PutAsync($"/v1/node/{node.ID}/purge", null);
 
         Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
+    }
+
+    [Fact]
+    public async Task ExampleOfTheFactory_Runs()
+    {
+        await using var factory = new WebApplicationFactory<Program>().WithWebHostBuilder(host => host
+            .UseSetting("Data:Directory", "")
+            .UseSetting("Control:Access", "any"));
+        using var http = factory.CreateClient();
+
+        Assert.Contains("nomad-4", await http.GetStringAsync("/v1/nodes"));
+        using var reset = await http.PostAsync("/_emulator/reset", null);
+        Assert.Equal(HttpStatusCode.OK, reset.StatusCode);
     }
 
     // Line breaks, indexes, times and IDs.
