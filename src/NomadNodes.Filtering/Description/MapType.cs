@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using NomadNodes.Filtering.Compilation;
 
 namespace NomadNodes.Filtering.Description;
@@ -22,15 +21,12 @@ internal sealed class MapType<T>(FilterType<T> valueType)
         return false;
     }
 
-    // The enumerators of the usual classes are structs. With the interface, an enumerator would be allocated for every record.
+    // The enumerator of the usual class is a struct. With the interface, an enumerator would be allocated for every record.
     public void Visit<TVisitor>(in FilterValue map, ref TVisitor visitor)
         where TVisitor : IEntryVisitor, allows ref struct
     {
         switch (map.Reference)
         {
-            case FrozenDictionary<string, T> frozen:
-                VisitFrozen(frozen, ref visitor);
-                break;
             case Dictionary<string, T> dictionary:
                 VisitDictionary(dictionary, ref visitor);
                 break;
@@ -50,18 +46,6 @@ internal sealed class MapType<T>(FilterType<T> valueType)
         !parts.IsEmpty && valueType.ToBatchCondition(parts[1..], condition) is { } batchCondition
             ? new BatchEntry<T>(parts[0], parts.Length == 1 ? condition.ResultIfMissing : BatchResult.Unsure, batchCondition)
             : null;
-
-    private void VisitFrozen<TVisitor>(FrozenDictionary<string, T> entries, ref TVisitor visitor)
-        where TVisitor : IEntryVisitor, allows ref struct
-    {
-        foreach (var (key, value) in entries)
-        {
-            if (visitor.Visit(key, valueType.Wrap(value)))
-            {
-                return;
-            }
-        }
-    }
 
     private void VisitDictionary<TVisitor>(Dictionary<string, T> entries, ref TVisitor visitor)
         where TVisitor : IEntryVisitor, allows ref struct

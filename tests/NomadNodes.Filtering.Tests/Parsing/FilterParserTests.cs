@@ -19,6 +19,11 @@ public sealed class FilterParserTests
         Assert.Equal(expected, Filter.Parse(filter).ToString());
 
     [Theory]
+    [InlineData("a[\"1x\"] is empty")]
+    [InlineData("a[\"x-1\"] is empty")]
+    public void ToString_KeepsTheBrackets_OfAPartThatIsNoName(string filter) => Assert.Equal(filter, Filter.Parse(filter).ToString());
+
+    [Theory]
     [InlineData(
         "a == \"\\d\" and b == 1x",
         "1:6 (5): rule \"string\": invalid syntax␊1:21 (20): rule \"number\": Invalid number literal")]

@@ -51,7 +51,7 @@ public sealed class RevokedStreamTests
 
         await server.SendOkAsync("DELETE", "/v1/acl/policy/p");
 
-        Assert.Equal("subscription closed by server, client should resubscribe", await stream.ReadToEndAsync());
+        Assert.Equal("subscription closed by server, client should resubscribe", await stream.ReadToEndAsync().WaitAsync(Timeouts.Long));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class RevokedStreamTests
         server.Clock.Advance(TimeSpan.FromMinutes(2));
         await server.RegisterNodeAsync();
 
-        Assert.Equal("ACL token expired", await stream.ReadToEndAsync());
+        Assert.Equal("ACL token expired", await stream.ReadToEndAsync().WaitAsync(Timeouts.Long));
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public sealed class RevokedStreamTests
         await server.SendOkAsync("DELETE", "/v1/acl/policy/anonymous");
         await server.RegisterNodeAsync();
 
-        Assert.Contains("NodeRegistration", await stream.ReadLineAsync(), StringComparison.Ordinal);
+        Assert.Contains("NodeRegistration", await stream.ReadLineAsync().WaitAsync(Timeouts.Long), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class RevokedStreamTests
         request.Headers.Add("X-Nomad-Token", token ?? "");
         var response = await server.Client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
         var lines = new StreamReader(await response.Content.ReadAsStreamAsync());
-        Assert.Equal("{}", await lines.ReadLineAsync());
+        Assert.Equal("{}", await lines.ReadLineAsync().WaitAsync(Timeouts.Long));
         return lines;
     }
 }

@@ -76,6 +76,21 @@ public sealed class ReadHintTests : WarningTest
         Assert.Equal(expected, (await HintsAsync()).Select(hint => (hint.Kind, hint.Count, hint.Request)));
     }
 
+    [Fact]
+    public async Task UnreadPage_Stays_AfterASuppliedResponseWithoutAToken()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 200, "Text": "[]", "Skip": 3}""");
+        for (var read = 0; read < 3; read++)
+        {
+            await Server.SendOkAsync("GET", FirstPage);
+        }
+
+        // From the server, this response would show that the list fits on one page.
+        Assert.Empty((await Server.SendOkAsync("GET", FirstPage)).EnumerateArray());
+
+        Assert.Equal("unread-page", Assert.Single(await HintsAsync()).Kind);
+    }
+
     [Theory]
     [InlineData("lag drain stale", true)]
     [InlineData("lag create stale-pool", true)]

@@ -41,6 +41,18 @@ public sealed class OverlappingConditionsTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Watcher_HasSeenEveryChange_IfItBeginsAtTheCurrentIndexDuringALag()
+    {
+        await _server.SetAsync("""{"Lagging": true}""");
+        var stale = await _server.WatchAsync("&stale");
+
+        Assert.Equal(200, (await _server.GetAsync("/_emulator/requests/watchers")).Status);
+        await _server.SetAsync("{}");
+        await _server.SetStatusAsync("down");
+        Assert.Equal("down", (await stale.WaitAsync(Timeouts.Long)).NodeStatus);
+    }
+
+    [Fact]
     public async Task Watcher_HasNotSeenEveryChange_IfALagKeepsOneOfItsOwnFromIt()
     {
         var stale = await _server.WatchAsync("&stale");

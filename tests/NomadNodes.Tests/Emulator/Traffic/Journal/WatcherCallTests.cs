@@ -46,6 +46,19 @@ public sealed class WatcherCallTests : ServerTest
     }
 
     [Fact]
+    public async Task Wait_Ends_WhenAWatcherArrives()
+    {
+        var wait = Server.SendOkAsync("GET", $"{Path}?timeout=1h");
+        await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<BlockedReaders>().IsWaitingForReaders);
+
+        var watch = Server.SendAsync("GET", "/v1/nodes?index=1000");
+
+        Assert.Single((await wait.WaitAsync(Timeouts.Long)).GetProperty("Watchers").EnumerateArray());
+        await Server.SendOkAsync("POST", "/_emulator/reset");
+        await watch;
+    }
+
+    [Fact]
     public async Task Wait_ListsTheJournal_IfNoClientWatches()
     {
         await Server.SendAsync("GET", "/v1/nodes");
