@@ -59,7 +59,7 @@ public sealed class AclGateTests : IAsyncLifetime
         "PUT /v1/acl/bootstrap", "GET /v1/acl/auth-methods", "PUT /v1/acl/token/onetime/exchange",
         // Each caller gets status 501.
         "PUT /v1/jobs/parse", "PUT /v1/operator/license",
-        // The stream begins for each caller. AclEventsTests checks its events.
+        // The stream begins for each caller. EventAccessTests checks who gets its events.
         "GET /v1/event/stream",
     ];
 

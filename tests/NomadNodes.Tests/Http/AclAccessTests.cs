@@ -149,6 +149,7 @@ public sealed class AclAccessTests : IAsyncLifetime
             StringComparison.Ordinal);
         Assert.Equal(refused, await _server.SendAsync("PUT", "/v1/jobs", Job, token: null));
         await _server.SendOkAsync("PUT", "/v1/jobs", Job);
+        Assert.Equal(refused, await _server.SendAsync("PUT", "/v1/job/web/dispatch", "{}", token));
         await _server.SendOkAsync("DELETE", "/v1/job/web", token: token);
 
         await _server.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", "{}");
