@@ -17,7 +17,11 @@ export async function start({ port = 0, clock = "manual", args = [] } = {}) {
   const end = Date.now() + patience;
   let address = "";
   while (!address) {
-    if (Date.now() > end || child.exitCode !== null) throw new Error("The server did not start.");
+    if (Date.now() > end || child.exitCode !== null) {
+      child.kill("SIGKILL");
+      throw new Error("The server did not start.");
+    }
+
     await delay(50);
     address = (await readFile(ready, "utf8").catch(() => "")).trim().replace(/\/$/, "");
   }

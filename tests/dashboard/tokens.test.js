@@ -87,6 +87,30 @@ test("a link to the API shows its error after Cancel, and its response after a t
   await page.getByRole("dialog").getByText(nodeId).waitFor();
 }));
 
+test("after Cancel, a search does not ask", at(`jobs?job=default+webapp&node=${nodeId}&${signedIn}`, async page => {
+  await cancel(page);
+  const search = page.getByLabel("Find jobs");
+  await search.click();
+  for (const letter of "web") await Promise.all([page.waitForResponse("**/v1/job/webapp/allocations*"), page.keyboard.press(letter)]);
+
+  assert.equal(await search.inputValue(), "web");
+  assert.equal(await question(page).count(), 0);
+}));
+
+test("a denied change keeps its form, and the user repeats it", at(`pools?${signedIn}`, async page => {
+  const form = page.getByRole("dialog", { name: "Create a node pool" });
+  await page.getByRole("button", { name: /^Create/ }).click();
+  await form.getByLabel("Name", { exact: true }).fill("repeated");
+  await click(form, "Create");
+  await enter(page, aclToken);
+  await form.getByText("Permission denied").waitFor();
+
+  await click(form, "Create");
+
+  await form.waitFor({ state: "detached" });
+  await page.getByRole("heading", { name: "repeated" }).waitFor();
+}));
+
 test("the form of a pool opens after a token", at(`pools?${signedIn}`, async page => {
   await page.getByRole("button", { name: /^Edit/, disabled: false }).first().click();
   await enter(page, aclToken);

@@ -35,8 +35,9 @@ export function set(values, to, isTyping = false) {
   }
   const query = now.values.toString();
   const hash = `#${to ?? now.panel}${query ? `?${query}` : ""}`;
-  // The listeners also get an unchanged address, so that a second click repeats a view that has failed.
-  if (hash === location.hash || (isTyping && (to ?? now.panel) === now.panel)) {
+  if (hash === location.hash) {
+    document.dispatchEvent(new CustomEvent("selected-again", { detail: values }));
+  } else if (isTyping && (to ?? now.panel) === now.panel) {
     history.replaceState(null, "", location.pathname + location.search + hash);
     listeners.forEach(listener => listener());
   } else {

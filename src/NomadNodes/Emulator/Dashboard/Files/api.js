@@ -7,15 +7,15 @@ export const cluster = new URLSearchParams(location.search).get("cluster");
 /** Where a client that cannot set a header reaches the cluster. */
 export const clientAddress = cluster ? `${location.protocol}//${cluster}.localhost${location.port && `:${location.port}`}` : location.origin;
 
-/** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null, waitsForToken?: boolean}} Options */
+/** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null, ifDenied?: "ask" | "ask and repeat" | "fail"}} Options */
 
 /**
  * Sends a request. It does not appear in the request journal, and no fault applies to it.
- * If it is denied, the page asks for a token. With waitsForToken, it is then sent again.
+ * By default, a denied request fails, and the page asks for a token.
  * @param {string} path @param {Options} [options] @returns {Promise<Response>}
  */
 export async function request(path, options = {}) {
-  const { method = "GET", body, signal, cluster: target = cluster, waitsForToken } = options;
+  const { method = "GET", body, signal, cluster: target = cluster, ifDenied = "ask" } = options;
   /** @type {Record<string, string>} */
   const headers = { "X-Emulator-Unseen": "dashboard" };
   if (target) headers["X-Emulator-Cluster"] = target;
@@ -27,12 +27,12 @@ export async function request(path, options = {}) {
   const response = await fetch(path, { method, headers, signal, body: body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body) });
   if (response.ok) return response;
   const text = await response.text();
-  if (response.status === 403) {
+  if (response.status === 403 && ifDenied !== "fail") {
     const header = tokenHeaderOf(path);
     const hasNewerToken = (sessionStorage.getItem(header) ?? "") !== (headers[header] ?? "");
     if (hasNewerToken) return request(path, options);
     const entered = askForToken(header);
-    if (waitsForToken && await entered) return request(path, options);
+    if (ifDenied === "ask and repeat" && await entered) return request(path, options);
   }
 
   throw new Error(messageOf(text) || `${response.status} ${response.statusText}`);
@@ -44,7 +44,7 @@ export const json = async (path, options) => (await request(path, options)).json
 /** Reads what an action of the user needs, or shows the error. @param {string} path @returns {Promise<Response | null>} */
 export async function readForAction(path) {
   try {
-    return await request(path, { waitsForToken: true });
+    return await request(path, { ifDenied: "ask and repeat" });
   } catch (error) {
     announce([curl("GET", path)], error);
     return null;

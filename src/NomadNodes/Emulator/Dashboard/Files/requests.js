@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-requests>: what clients have sent, newest first. Requests that wait for their response grow a bar.
-import { act, clientAddress, json } from "./api.js";
+import { act, clientAddress, readForAction } from "./api.js";
 import { get, set } from "./address.js";
 import { confirm, show } from "./dialog.js";
 import { model, on } from "./feed.js";
@@ -81,7 +81,9 @@ function row(entry) {
 
 /** @param {number} sequence */
 export async function showDetails(sequence) {
-  const { Requests } = await json(`/_emulator/requests?after=${sequence - 1}`);
+  const response = await readForAction(`/_emulator/requests?after=${sequence - 1}`);
+  if (!response) return;
+  const { Requests } = await response.json();
   const entry = Requests.find((/** @type {Request} */ other) => other.Sequence === sequence);
   if (!entry) return;
   show(`${entry.Method} ${entry.Path}`, html`

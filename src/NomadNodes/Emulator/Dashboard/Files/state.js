@@ -49,7 +49,7 @@ customElements.define("nn-state", class extends HTMLElement {
       case "restore": await restore(name); break;
       case "forget": await confirm(`Delete ${name}`, "Removes this snapshot. The cluster stays as it is.", "Delete", () => act("DELETE", `/_emulator/snapshots/${name}`)); break;
       case "delete": {
-        const nodes = await request("/v1/nodes", { cluster: name, waitsForToken: true }).then(response => response.json()).catch(() => null);
+        const nodes = await request("/v1/nodes", { cluster: name, ifDenied: "fail" }).then(response => response.json()).catch(() => null);
         const text = `Removes this cluster with ${nodes ? plural(nodes.length, "node") : "its nodes"} and all of its jobs and snapshots.`;
         if (await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", `/_emulator/clusters/${name}`)) && name === cluster) location.search = "";
         break;

@@ -34,10 +34,13 @@ let question;
 
 // The page repeats some requests by itself, so Cancel holds until the user acts.
 let isCancelled = false;
-for (const action of ["click", "hashchange"]) addEventListener(action, () => isCancelled = false, { capture: true });
-addEventListener("keydown", ({ key }) => {
-  if (key === "Enter") isCancelled = false;
-}, { capture: true });
+for (const type of ["click", "keydown", "hashchange"]) {
+  addEventListener(type, event => {
+    // The dialog would take the rest of a search text for a token.
+    const isTyping = event.target instanceof HTMLInputElement || (event instanceof KeyboardEvent && event.key !== "Enter");
+    if (!isTyping) isCancelled = false;
+  }, { capture: true });
+}
 
 /** Requests that are denied together share one dialog. @param {string} header @returns {Promise<boolean>} Whether a token was entered. */
 export async function askForToken(header) {
