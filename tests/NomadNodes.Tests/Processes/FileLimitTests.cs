@@ -15,8 +15,6 @@ public sealed class FileLimitTests : IDisposable
     {
         _directory.Program = ["prlimit", "--nofile=512", .. _directory.Program];
         using var agent = await AgentProcess.StartAsync(_directory);
-        // The log would fill the pipe.
-        var end = agent.EndAsync();
         using var http = agent.CreateClient();
         using var created = await http.PostAsync(
             new Uri("/_emulator/clusters/other", UriKind.Relative), new StringContent("""{"Port": 0}"""));
@@ -26,15 +24,14 @@ public sealed class FileLimitTests : IDisposable
         var clients = Enumerable.Range(0, 1_000).Select(_ => new TcpClient()).ToList();
         // All at once: they come faster than the server can close those that are too many.
         await Task.WhenAll(clients.Select((client, i) => ConnectAsync(client, ports[i % 2])));
-        await Timeouts.WaitUntilAsync(() => !HasResponse(agent.Address.Port));
+        await Timeouts.WaitUntilAsync(() => clients.Exists(IsClosedByTheServer));
         clients.ForEach(client => client.Dispose());
 
         await Timeouts.WaitUntilAsync(() => HasResponse(agent.Address.Port));
-        agent.Terminate();
-        var (code, log, _) = await end;
+        var (code, log, _) = await agent.StopAsync();
         Assert.Equal(0, code);
         Assert.Contains("because the process can open 512 files", log, StringComparison.Ordinal);
-        Assert.Contains("was closed, because the process's limit of open files", log, StringComparison.Ordinal);
+        Assert.InRange(log.AsSpan().Count("was closed, because the process's limit of open files"), 1, 10);
         Assert.DoesNotContain("Raise Http:Limits:MaxConnections", log, StringComparison.Ordinal);
     }
 
@@ -51,6 +48,8 @@ public sealed class FileLimitTests : IDisposable
             // Closed already, because it was one too many.
         }
     }
+
+    private static bool IsClosedByTheServer(TcpClient client) => !client.Connected || client.Client.Poll(0, SelectMode.SelectRead);
 
     private static bool HasResponse(int port)
     {
