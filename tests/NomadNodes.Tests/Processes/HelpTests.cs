@@ -38,6 +38,7 @@ public sealed partial class HelpTests
     [Theory]
     [InlineData("--Http:Port 4700 --help", true)]
     [InlineData("--Data:Directory= -h --Seed empty", true)]
+    [InlineData("--Data:Directory --help", true)]
     [InlineData("--Http:Port -help", true)]
     [InlineData("exec --Seed empty --help -- missing-program", true)]
     [InlineData("exec --Seed empty -- missing-program --help", false)]
