@@ -39,15 +39,15 @@ public sealed class AclGateTests : IAsyncLifetime
         """;
 
     /// <summary>The operations that need more than the usual path and query to reach their checks.</summary>
-    private static readonly Dictionary<string, string[]> Targets = new()
+    private static readonly Dictionary<string, string> Targets = new()
     {
-        ["DELETE /v1/service/{id}"] = [$"/v1/service/web/{Id}"],
-        ["GET /v1/client/fs/{id}"] = [$"/v1/client/fs/ls/{Id}", $"/v1/client/fs/stat/{Id}?path=/"],
+        ["DELETE /v1/service/{id}"] = $"/v1/service/web/{Id}",
+        ["GET /v1/client/fs/{id}"] = $"/v1/client/fs/ls/{Id}",
         // Nomad: the list of host volumes is only filtered. Here, it is always empty.
-        ["GET /v1/volumes"] = ["/v1/volumes?type=csi"],
-        ["GET /v1/plugins"] = ["/v1/plugins?type=csi"],
-        ["PUT /v1/agent/servers"] = ["/v1/agent/servers?address=nomad.example"],
-        ["PUT /v1/agent/force-leave"] = ["/v1/agent/force-leave?node=other"],
+        ["GET /v1/volumes"] = "/v1/volumes?type=csi",
+        ["GET /v1/plugins"] = "/v1/plugins?type=csi",
+        ["PUT /v1/agent/servers"] = "/v1/agent/servers?address=nomad.example",
+        ["PUT /v1/agent/force-leave"] = "/v1/agent/force-leave?node=other",
     };
 
     private static readonly string[] IgnoreTheToken =
@@ -85,8 +85,7 @@ public sealed class AclGateTests : IAsyncLifetime
         from method in methods
         let name = method == "POST" && methods.Contains("PUT") ? $"PUT {path}" : $"{method} {path}"
         let usual = $"{path.Replace("{id}", Id, StringComparison.Ordinal)}?node_id={Id}&id={Id}&version=0"
-        from target in Targets.GetValueOrDefault(name, [usual])
-        select new Operation(name, method, target);
+        select new Operation(name, method, Targets.GetValueOrDefault(name, usual));
 
     public async Task InitializeAsync()
     {
@@ -119,6 +118,21 @@ public sealed class AclGateTests : IAsyncLifetime
         var (status, text) = await _server.SendAsync("GET", $"/v1/allocation/{Id}", token: await _server.AllowAsync(NoPermissions));
 
         Assert.Equal((500, $"Unknown allocation \"{Id}\""), ((int)status, text));
+    }
+
+    // Nomad: these actions share a route, but not the status of their errors.
+    [Theory]
+    [InlineData("stat")]
+    [InlineData("cat")]
+    [InlineData("readat")]
+    [InlineData("stream")]
+    public async Task File_IsDenied_ToATokenThatReadsOnlyJobsAndLogs(string action)
+    {
+        var token = await _server.AllowAsync("""namespace "default" { policy = "read" capabilities = ["read-logs"] }""");
+
+        var (_, text) = await _server.SendAsync("GET", $"/v1/client/fs/{action}/{Id}?path=a&offset=0&limit=1", token: token);
+
+        Assert.Contains("Permission denied", text, StringComparison.Ordinal);
     }
 
     [Fact]
