@@ -138,7 +138,7 @@ class PageReader:
         return names
 
     def _random_prefix(self) -> str:
-        """The beginning of three IDs that has a letter, if no filter excludes them. In a short list, the beginning of one ID."""
+        """The beginning of three IDs that no filter excludes, or in a short list of one ID. It has a letter, and so an upper case."""
         names_by_prefix = defaultdict(list)
         for element in self._rows:
             names_by_prefix[element.id[:2]].append(element.name)
@@ -147,7 +147,7 @@ class PageReader:
                 return prefix
         if len(self._rows) >= BULK:
             raise SpoiledChapter(f"No three IDs of {self._listing.path} begin alike.")
-        return min(self._rows).id[:8]
+        return next(element.id[:8] for element in sorted(self._rows) if not element.id[:8].isdigit())
 
     def _text_of(self, page: Reply, labels: dict[Element, str]) -> str:
         if page.status != 200:
