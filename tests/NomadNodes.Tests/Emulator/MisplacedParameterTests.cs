@@ -11,7 +11,7 @@ public sealed partial class MisplacedParameterTests : ServerTest
 {
     private const string FromClients = "namespace=default&region=global&pretty&stale&index=1&wait=1s";
 
-    // These endpoints reject each parameter that they do not take.
+    // These endpoints reject each parameter that they do not take, except for the region.
     private static readonly string[] Strict =
     [
         "GET /history/check/", "GET /warnings/check", "GET /explanation", "GET /sweep",
@@ -49,16 +49,34 @@ public sealed partial class MisplacedParameterTests : ServerTest
         }
 
         // The feed never ends.
-        if (endpoint is not "GET /feed" && !Strict.Any(start => endpoint.StartsWith(start, StringComparison.Ordinal)))
+        if (endpoint is not "GET /feed")
         {
+            var isStrict = Strict.Any(start => endpoint.StartsWith(start, StringComparison.Ordinal));
+            var others = isStrict ? "region=global" : $"{FromClients}&cache-buster=1";
+            var own = ParametersOf(operation).Contains("timeout") ? "timeout=0s" : "";
+
             // A body that is not valid keeps the call from waiting and from changing anything.
             var (method, path) = RequestOf(endpoint);
             var body = method is "GET" ? null : "[";
-            var plain = await Server.SendAsync(method, path, body);
-            var withOthers = await Server.SendAsync(method, $"{path}?{FromClients}&cache-buster=1", body);
+            var plain = await Server.SendAsync(method, $"{path}?{own}", body);
+            var withOthers = await Server.SendAsync(method, $"{path}?{others}&{own}", body);
             Assert.Equal(plain.Status, withOthers.Status);
             Assert.True(plain.Status is not HttpStatusCode.BadRequest || plain.Text == withOthers.Text, withOthers.Text);
         }
+    }
+
+    [Theory]
+    [InlineData("GET /requests/check", "count=0", HttpStatusCode.OK)]
+    [InlineData("GET /requests/check", "count=1", HttpStatusCode.ExpectationFailed)]
+    [InlineData("GET /requests/check", "namespace=reports", HttpStatusCode.BadRequest)]
+    [InlineData("GET /history/check/drained-without-force", "", HttpStatusCode.ExpectationFailed)]
+    [InlineData("POST /requests/interrupt", "", HttpStatusCode.OK)]
+    [InlineData("DELETE /requests", "", HttpStatusCode.OK)]
+    public async Task Region_DoesNotChangeTheResult(string endpoint, string query, HttpStatusCode status)
+    {
+        var (method, path) = RequestOf(endpoint);
+
+        Assert.Equal(status, (await Server.SendAsync(method, $"{path}?region=global&{query}")).Status);
     }
 
     [Theory]

@@ -12,6 +12,9 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
 {
     public List<string> Errors => errors;
 
+    /// <summary>Gets the names without "region", which the nomad command adds to each request under exec.</summary>
+    public static IEnumerable<string> NamesFromCaller(IQueryCollection query) => query.Keys.Where(name => name != "region");
+
     public static string DescribeUnknown(string name, IReadOnlyList<string> known)
     {
         var advice = Suggestion.Nearest(name, known) is { } nearest
@@ -60,8 +63,9 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
     /// <summary>Reports the parameters that are not known, empty or repeated.</summary>
     public void RejectOthers(params string[] known)
     {
-        foreach (var (name, values) in query)
+        foreach (var name in NamesFromCaller(query))
         {
+            var values = query[name];
             if (!known.Contains(name, StringComparer.OrdinalIgnoreCase))
             {
                 errors.Add(DescribeUnknown(name, known));

@@ -22,7 +22,7 @@ internal static class InterruptControlEndpoints
         var errors = new List<string>();
         var query = RequestsQuery.Read(request.Query, selectors, errors);
         // Only filters need the journal.
-        var isFiltered = request.Query.Count > 0;
+        var isFiltered = ControlQuery.NamesFromCaller(request.Query).Any();
         if (isFiltered && RequestControlEndpoints.ErrorFor(journal, errors) is { } error)
         {
             return error;

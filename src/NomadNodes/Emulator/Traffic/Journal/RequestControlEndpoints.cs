@@ -30,7 +30,7 @@ internal static class RequestControlEndpoints
     private static ControlResult<RequestList> Clear(HttpRequest request, RequestJournal journal, SelectorCheck selectors)
     {
         // A request with parameters expects that only some entries are deleted.
-        if (request.Query.Count > 0)
+        if (ControlQuery.NamesFromCaller(request.Query).Any())
         {
             return new ControlError([ClearsAll]);
         }
