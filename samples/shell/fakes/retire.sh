@@ -7,7 +7,8 @@ refuse() { echo "The stand-in for the cloud $1" >&2; exit 1; }
 # The server is the one that exec has started on this machine, and its certificate can lack that address.
 send() {
     path=$1; shift
-    curl -q -fsS --noproxy '*' --insecure ${NOMAD_CLIENT_CERT:+--cert "$NOMAD_CLIENT_CERT" --key "$NOMAD_CLIENT_KEY"} \
+    curl -q -fsS --noproxy '*' --insecure \
+        ${NOMAD_CLIENT_CERT:+--cert "$NOMAD_CLIENT_CERT" --key "${NOMAD_CLIENT_KEY:-$NOMAD_CLIENT_CERT}"} \
         -H 'X-Emulator-Unseen: 1' -H "X-Nomad-Token: ${NOMAD_TOKEN-}" -H "X-Emulator-Token: ${NOMAD_EMULATOR_TOKEN-}" \
         "$NOMAD_EMULATOR_ADDR$path" "$@" || refuse "has failed: its own request for $path got an error."
 }

@@ -14,9 +14,12 @@ public sealed class SecuredStandInTests : IDisposable
         cat >nomad <<'END'
         #!/bin/sh
         set -e
+        # curl would look for the name of the certificate in no_proxy, and not for the address.
+        host=${NOMAD_ADDR#*//}
+        case ,$no_proxy, in *,${host%:*},*) direct='*' ;; *) direct= ;; esac
         api() {
             path=$1; shift
-            curl -fsS --noproxy '*' --connect-to "::${NOMAD_ADDR#*//}" -H "X-Nomad-Token: $NOMAD_TOKEN" \
+            curl -fsS --noproxy "$direct" --connect-to "::${NOMAD_ADDR#*//}" -H "X-Nomad-Token: $NOMAD_TOKEN" \
                 ${NOMAD_CACERT:+--cacert "$NOMAD_CACERT" --cert "$NOMAD_CLIENT_CERT" --key "$NOMAD_CLIENT_KEY"} \
                 "${NOMAD_ADDR%%:*}://${NOMAD_TLS_SERVER_NAME:-${NOMAD_ADDR#*//}}/v1/$path" "$@"
         }
@@ -63,6 +66,20 @@ public sealed class SecuredStandInTests : IDisposable
             """;
 
         Assert.Contains("alpha: drained, turned off", await _scripts.RunAsync(0, Setup + Script, AllAddresses), StringComparison.Ordinal);
+    }
+
+    [ToolsFact("sh", "curl", "jq")]
+    public async Task CertificateThatContainsItsKey_NeedsNoKeyFile()
+    {
+        const string Script = """
+            { cat "$NOMAD_CLIENT_CERT"; echo; cat "$NOMAD_CLIENT_KEY"; } >both.pem
+            export NOMAD_CLIENT_CERT=both.pem
+            unset NOMAD_CLIENT_KEY
+            ssh alpha reboot
+            sh "$fakes/retire.sh" beta true
+            """;
+
+        Assert.Contains("removed-while-running (2 times)", await _scripts.RunAsync(1, Setup + Script, Secured), StringComparison.Ordinal);
     }
 
     [ToolsTheory("sh", "curl", "jq")]

@@ -49,6 +49,31 @@ public sealed class SshStandInTests : IDisposable
         """, "--allow", "removed-while-running");
 
     [ToolsFact("sh", "curl", "jq")]
+    public async Task Machine_RespondsOnlyWhileItRuns()
+    {
+        const string Script = """
+            refused() { code=0; ssh alpha "$@" || code=$?; [ $code = 255 ]; }
+            control() { send _emulator/node/$node/$1 -X PUT -o /dev/null -d "$2"; }
+            control reachable '{"Reachable": false}'
+            ssh alpha reboot
+            refused true
+            refused sudo reboot
+            refused nomad node status -self
+            sleep 2m
+            ssh alpha true
+            control silence '{"Silent": true}'
+            sleep 2m
+            ssh alpha sudo /bin/true
+            control terminate '{}'
+            refused true
+            """;
+
+        var errors = await _scripts.RunAsync(0, Setup + Script, "--allow", "removed-while-running");
+
+        Assert.Matches(@"\A(The stand-in for ssh cannot connect .*\n){4}alpha: ", errors);
+    }
+
+    [ToolsFact("sh", "curl", "jq")]
     public async Task DeadNamesake_IsPassedOver()
     {
         var errors = await _scripts.RunAsync(1, Setup + "ssh alpha sudo reboot; ssh beta sudo reboot", Namesake);
