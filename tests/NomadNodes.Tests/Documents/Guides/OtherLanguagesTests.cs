@@ -23,7 +23,7 @@ public sealed class OtherLanguagesTests
 
     [ToolsFact("pytest")]
     public Task PythonProductionTest_Fails_IfTheServiceHasNoCertificate() =>
-        ProductionTestShouldFailAsync("recycler.py", "os.getenv(\"NOMAD_CLIENT_CERT\")", "None", "urlopen");
+        ProductionTestShouldFailAsync("recycler.py", "os.getenv(\"NOMAD_CLIENT_CERT\")", "None", "its client sent no certificate");
 
     [ToolsFact("pytest")]
     public Task PythonProductionTest_Fails_IfTheServiceDoesNotWaitForTheNewNode() =>
