@@ -66,7 +66,8 @@ public sealed class SuppliedResponseTests
         await nomad.Clock.RunForAsync(service, Minute);
         await nomad.Faults.ShouldHaveAppliedAsync();
 
-        await nomad.Faults.ReplaceAsync([granted with { Status = 409, Text = "{}" }]);
+        await nomad.Faults.ClearAsync();
+        await nomad.Faults.AddAsync(granted with { Status = 409, Text = "{}" });
         await nomad.Clock.RunForAsync(service, Minute);
 
         await nomad.Nodes.AddAsync();
