@@ -23,8 +23,23 @@ public sealed class ScriptGuideTests : IDisposable
         Assert.Equal([false, false, true, false, false], runs.Select(run => run.Failure is not null));
         foreach (var run in runs)
         {
-            await FollowAsync(FullSuite.IsOn ? run : Only("GET /v1/node/:id#1:error", run));
+            await FollowAsync(FullSuite.IsOn ? run : Only("GET /v1/node/:id#3:error", run));
         }
+    }
+
+    [ToolsTheory("sh", "curl", "jq")]
+    [InlineData("sleep 60", "", "Expected at most 1 … unavailable")]
+    [InlineData("3600000000000", "3600", "short-deadline")]
+    [InlineData("api \"node/$id/eligibility\"", "#", "Expected at most 1 … unavailable")]
+    public Task CommandForCi_FailsAWrongScript_EvenWithoutItsSweep(string correct, string wrong, string failure)
+    {
+        var run = Guide.RunsOf("test-a-script.md")[^1];
+        var script = run.Files["reboot.sh"].Replace(correct, wrong, StringComparison.Ordinal);
+
+        return FollowAsync(new GuideRun(
+            "cp -R ../nomadnodes/samples/shell/fakes .\n" + run.Command.Replace(WholeSweep, "", StringComparison.Ordinal),
+            new Dictionary<string, string>(run.Files) { ["reboot.sh"] = script },
+            failure));
     }
 
     [ToolsFact(Needs.AllLoopbackAddresses, "sh", "curl", "jq")]
