@@ -32,7 +32,8 @@ LISTINGS = [
         Listing(path, 'JobID != "c"')
         for path in ("allocations", "evaluations", "evaluations?status=complete", "evaluations/count", "deployments")
     ),
-    *(Listing(path, 'JobID != "web"', "ff") for path in LISTS_OF_PARTS),
+    # A shorter prefix could match a random ID on one of the servers.
+    *(Listing(path, 'JobID != "web"', "eeeeeeee") for path in LISTS_OF_PARTS),
     *(
         Listing(path, 'ServiceName == "api"', "api")
         for path in ("services", "service/api", "job/web/services", "allocation/{alloc}/services")
