@@ -68,7 +68,7 @@ def begin_queries(cluster: WatchedCluster, watchers: list[Watcher]) -> list[bool
         watcher.last = reply
     for watcher in watchers:
         watcher.begin()
-    cluster.rest()
+    cluster.wait_for_new_connections()
     return [watcher.is_waiting() for watcher in watchers]
 
 

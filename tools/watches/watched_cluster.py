@@ -66,6 +66,12 @@ class WatchedCluster:
     def rest(self) -> None:
         wait_until_asleep(self.server.process_id)
 
+    def wait_for_new_connections(self) -> None:
+        """On a busy machine, a server can seem asleep before it has read them. It accepts them in order, so a later one shows that."""
+        with contextlib.closing(Pipeline(self.server.port)) as last:
+            last.send([self.encode("GET status/leader")])
+        self.rest()
+
     def settle(self, quiet_seconds: float) -> None:
         if not self.server.is_real:
             self.server.api.call("POST", "/_emulator/clock/advance", {"By": f"{1 + int(2 * quiet_seconds)}s"})
