@@ -49,6 +49,8 @@ public sealed class Base64DecoderTests
     [InlineData("AQ\nID\r\n", new byte[] { 1, 2, 3 })]
     [InlineData("AQ=\n=\n", new byte[] { 1 })]
     [InlineData("AR==", new byte[] { 1 })]
+    [InlineData("AQL=", new byte[] { 1, 2 })]
+    [InlineData("AQID/\r\n/\n=\n=", new byte[] { 1, 2, 3, 255 })]
     [InlineData("+/+/", new byte[] { 251, 255, 191 })]
     public void TryDecode_IsAsLenientAsGo(string text, byte[] expected)
     {

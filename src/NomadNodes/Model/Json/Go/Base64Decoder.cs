@@ -17,9 +17,13 @@ internal static class Base64Decoder
     internal static bool TryDecode(ReadOnlySpan<byte> text, [NotNullWhen(true)] out byte[]? bytes, out int wrongAt)
     {
         wrongAt = FindError(text);
-        bytes = wrongAt < 0 ? Convert.FromBase64String(Encoding.ASCII.GetString(text)) : null;
+        bytes = wrongAt < 0 ? Decode(text) : null;
         return bytes is not null;
     }
+
+    // Go ignores the unused bits before the padding, but .NET 11 rejects them if they are set. Without padding, no bit is unused.
+    private static byte[] Decode(ReadOnlySpan<byte> text) =>
+        Convert.FromBase64String(Encoding.ASCII.GetString(text).Replace('=', 'A'))[..^text.Count((byte)'=')];
 
     private static int FindError(ReadOnlySpan<byte> text)
     {
