@@ -81,6 +81,7 @@ public sealed class TlsTests : IDisposable
     public Task Write_IsApplied_IfItsClientClosesAtOnce_Tls12() => WriteAndCloseAsync(SslProtocols.Tls12);
 
     // The client has not read the session tickets that follow this handshake, so its close is a reset.
+    // Its request and its close can also arrive before the server has finished the handshake.
     [SystemFact(Needs.Tls13, Needs.DataAfterReset)]
     public Task Write_IsApplied_IfItsClientClosesAtOnce_Tls13() => WriteAndCloseAsync(SslProtocols.Tls13);
 

@@ -25,6 +25,20 @@ internal sealed class ServerTls(SslStreamCertificateContext own, TrustAnchors? c
             OnConnection = _ => ValueTask.FromResult(CreateOptions(log)),
             HandshakeTimeout = HandshakeTimeout,
         });
+        listen.Use(next => connection => ServeBeforeCloseAsync(connection, next));
+    }
+
+    // Nomad: a write is applied even if its client closes the connection at once. A handshake of TLS 1.3 can read the first request with
+    // its own last message, so the end of the connection can be known before HTTP begins. Kestrel 11 would then drop that request.
+    private static Task ServeBeforeCloseAsync(ConnectionContext connection, ConnectionDelegate next)
+    {
+        var closed = connection.ConnectionClosed;
+        // The source is not disposed, because it must also report a close that follows the end of HTTP.
+        var reportedClose = new CancellationTokenSource();
+        connection.ConnectionClosed = reportedClose.Token;
+        var serving = next(connection);
+        closed.Register(reportedClose.Cancel);
+        return serving;
     }
 
     private static async Task ReportPlainHttpAsync(ConnectionContext connection, ConnectionDelegate next, RefusalLog log)
