@@ -108,8 +108,15 @@ internal sealed class Scenario
 
         var response = await sending;
         _responses.Keep(step.Label, response);
-        Meet(step, response);
+        if (!IsRejectedByKestrel(step, response))
+        {
+            Meet(step, response);
+        }
     }
+
+    // From .NET 11 on, a target with a number sign does not reach the application.
+    private static bool IsRejectedByKestrel(Step step, ResponseData response) =>
+        Environment.Version.Major >= 11 && step.Path.Contains('#', StringComparison.Ordinal) && response is { Status: 400, Body: "" };
 
     private Task PauseAsync(TimeSpan pause) => pause > LongestRealPause ? _driver.AdvanceAsync(pause) : _time.PassAsync(pause, _stop);
 

@@ -40,7 +40,6 @@ public sealed class GoMuxTests(EchoFixture server) : IClassFixture<EchoFixture>
     [InlineData("/v1/node/%2F", "node[/]")]
     [InlineData("/v1/node/a+b", "node[a+b]")]
     [InlineData("/v1/node/a;b=c", "node[a;b=c]")]
-    [InlineData("/v1/node/a#b", "node[a#b]")]
     [InlineData("/v1/node/%23", "node[#]")]
     [InlineData("/v1/node/%3Fpretty", "node[?pretty]")]
     [InlineData("/v1/node/%25", "node[%]")]
@@ -60,6 +59,14 @@ public sealed class GoMuxTests(EchoFixture server) : IClassFixture<EchoFixture>
         var response = server.Exchange($"GET {target}");
 
         Assert.Equal((200, expected), (response.Status, response.Text));
+    }
+
+    [Fact]
+    public void NumberSign_IsPartOfThePath_UnlessKestrelRejectsIt()
+    {
+        var response = server.Exchange("GET /v1/node/a#b");
+
+        Assert.Equal(Environment.Version.Major >= 11 ? (400, "") : (200, "node[a#b]"), (response.Status, response.Text));
     }
 
     [Theory]

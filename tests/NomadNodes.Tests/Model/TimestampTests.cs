@@ -58,6 +58,8 @@ public sealed class TimestampTests
             }
 
             var isDate = DateTime.TryParseExact(text, "yyyy-MM-dd'T'HH:mm:ss", CultureInfo.InvariantCulture, DateTimeStyles.None, out _);
+            // .NET 11 accepts 24:00:00, which Go rejects.
+            isDate &= text.AsSpan(11, 2) is not "24";
             var zoned = new string(text) + "Z";
 
             Assert.Equal((zoned, isDate ? zoned : null), (zoned, Timestamp.TryParse(zoned, out var time) ? time.ToString() : null));
