@@ -27,7 +27,7 @@ jobs:
 
       - uses: actions/setup-dotnet@v5
         with:
-          global-json-file: nomadnodes/global.json
+          dotnet-version: 10.0.x
 
       # A checkout is always in the workspace, where your tools would take it for a part of your project.
       - name: Move NomadNodes out of the workspace

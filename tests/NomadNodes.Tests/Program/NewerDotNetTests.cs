@@ -1,0 +1,20 @@
+using System.Text.Json.Nodes;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Program;
+
+/// <summary>A clone must build and run on a machine that has only a newer .NET, but prefer .NET 10.</summary>
+public sealed class NewerDotNetTests
+{
+    [Fact]
+    public void Sdk_RollsForward() => Assert.Equal("major", RollForwardOf(Repository.PathOf("global.json"), "sdk"));
+
+    [Theory]
+    [InlineData("nomadnodes")]
+    [InlineData("NomadNodes.Tests")]
+    public void Runtime_RollsForward(string program) =>
+        Assert.Equal("Major", RollForwardOf(Path.Combine(AppContext.BaseDirectory, $"{program}.runtimeconfig.json"), "runtimeOptions"));
+
+    private static string? RollForwardOf(string file, string section) =>
+        (string?)JsonNode.Parse(File.ReadAllText(file))![section]!["rollForward"];
+}
