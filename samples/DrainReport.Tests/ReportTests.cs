@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing;
@@ -34,7 +35,10 @@ public sealed class ReportTests
         var node = await nomad.Nodes.AddAsync(n => n.Named("web-2"));
         await nomad.Nodes.DrainAsync(node.ID);
         await using var factory = new WebApplicationFactory<Program>();
-        using var client = factory.WithNomad(nomad).WithWebHostBuilder(host => host.UseSetting("FilterSince", filterSince)).CreateClient();
+        // In another environment, the test server throws the service's exception in place of responding with 500.
+        using var client = factory.WithNomad(nomad)
+            .WithWebHostBuilder(host => host.UseEnvironment("Development").UseSetting("FilterSince", filterSince))
+            .CreateClient();
 
         using var response = await client.GetAsync(new Uri("/draining", UriKind.Relative));
         return (response.StatusCode, response.IsSuccessStatusCode ? (await response.Content.ReadFromJsonAsync<List<string>>())! : []);
