@@ -57,7 +57,7 @@ internal static class ProbeCommand
         }
         catch (SettingsException error)
         {
-            await errors.WriteLineAsync(error.Message);
+            await errors.WriteLineAsync(new SettingsException(settings.Variables.AddTo(error.Faults)).Message);
         }
 
         return 1;
@@ -87,7 +87,7 @@ internal static class ProbeCommand
 
         if (settings.Http.Port == 0)
         {
-            return $"Http:Port is 0, so the server's port is not known. {Usage}";
+            return $"Http:Port is 0, so the server's port is not known.{settings.Variables.NoteFor("Http:Port")} {Usage}";
         }
 
         return await RequestAsync(ProbeTarget.Of(settings), settings.Control.Token);

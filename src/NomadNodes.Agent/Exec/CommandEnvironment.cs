@@ -63,7 +63,8 @@ internal static class CommandEnvironment
             throw new SettingsException(
             [
                 $"Http:Tls:Directory: '{files.Folder}' lacks {string.Join(", ", missing.Select(Path.GetFileName))}. With "
-                    + "Http:Tls:VerifyClient, the command needs a client's certificate and key, as from nomad tls cert create -cli.",
+                    + "Http:Tls:VerifyClient, the command needs a client's certificate and key, as from nomad tls cert create -cli."
+                    + settings.Variables.NoteFor("Http:Tls:Directory", "Http:Tls:VerifyClient"),
             ]);
         }
 

@@ -86,7 +86,8 @@ internal sealed class RunningHost : IAsyncDisposable
             var reason = socket.Message.TrimEnd('.');
             throw new IOException(
                 $"The server cannot listen on {options.Settings.Http.Address}, port {options.Settings.Http.Port}: {reason}. "
-                + "Stop what uses them, or set Http:Address and Http:Port to others (port 0 takes a free one).",
+                + "Stop what uses them, or set Http:Address and Http:Port to others (port 0 takes a free one)."
+                + options.Settings.Variables.NoteFor("Http:Address", "Http:Port"),
                 error);
         }
 

@@ -55,6 +55,8 @@ public sealed record ServerSettings
     /// <summary>Gets the settings from the configuration files of <c>nomadnodes agent</c>.</summary>
     internal AgentFileSettings AgentFile { get; init; } = AgentFileSettings.None;
 
+    internal SettingVariables Variables { get; init; } = SettingVariables.None;
+
     /// <summary>Gets these settings with the version that the agent reports under an emulated version.</summary>
     internal ServerSettings Reporting(EmulatedVersion version) =>
         Agent.GivenVersion is not null || Agent.Version == version.Label ? this : this with

@@ -60,6 +60,84 @@ public sealed class SettingsSourcesTests : IDisposable
         Assert.StartsWith($"{name}: is not a setting.", Assert.Single(Read().Errors), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("VERSION", "0.13.0")]
+    [InlineData("READ_TOKEN", "secret")]
+    [InlineData("http__PROT", "1")]
+    [InlineData("Htp__Tls__Directory", "certs")]
+    [InlineData("Http:Port", "70000")]
+    [InlineData("Http__Port__Number", "1")]
+    [InlineData("Http__Tls__KeyFile", "key.pem")]
+    [InlineData("Client__Meta__0", "rack")]
+    public void Error_NamesItsVariable_AsItIsSpelled(string name, string value)
+    {
+        SetVariable("Http__Address", "localhost");
+        SetVariable(name, value);
+
+        Assert.EndsWith($" Check the environment variable {_prefix}{name}.", Assert.Single(Read().Errors), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void WrongValue_NamesItsVariable_ForEachSetting()
+    {
+        foreach (var key in SettingsBinder.Names())
+        {
+            SetVariable(key, "?");
+        }
+
+        var errors = Read().Errors;
+
+        Assert.NotEmpty(errors);
+        Assert.All(errors, error => Assert.Contains(_prefix + error.Split(' ')[0][..^1], error, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("--Http:Port=x")]
+    [InlineData("--Http:Address=x")]
+    [InlineData("--Http=x")]
+    public void ErrorOfTheCommandLine_NamesNoVariable(string argument)
+    {
+        SetVariable("Http__Port", "4700");
+
+        Assert.DoesNotContain("variable", Assert.Single(Read(argument).Errors), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Seed")]
+    [InlineData("Data__Directory")]
+    [InlineData("Http__Tls__Directory")]
+    public async Task UnusableFile_NamesItsVariable(string name)
+    {
+        var file = Path.Combine(_folder, "file");
+        await File.WriteAllTextAsync(file, "{");
+        SetVariable(name, file);
+
+        Assert.EndsWith($"variable {_prefix}{name}.", await ErrorOfStartAsync(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task PortInUse_NamesItsVariable()
+    {
+        await using var other = await TestServer.StartAsync();
+        SetVariable("Http__Port", $"{other.Port}");
+
+        Assert.EndsWith($"variable {_prefix}Http__Port.", await ErrorOfStartAsync(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Http__Port", "x")]
+    [InlineData("Http__Port", "0")]
+    [InlineData("Http__Tls__Directory", "missing", "--Http:Tls:VerifyClient=true")]
+    public async Task ErrorOfTheProbe_NamesItsVariableOnce(string name, string value, params string[] args)
+    {
+        SetVariable(name, value);
+        await using var errors = new StringWriter();
+
+        await ProbeCommand.RunAsync(args, Read, TextWriter.Null, errors);
+
+        Assert.Equal(1, errors.ToString().AsSpan().Count(_prefix + name));
+    }
+
     [Fact]
     public void Defaults_AreUsed_IfThereIsNoFile()
     {
@@ -173,6 +251,14 @@ public sealed class SettingsSourcesTests : IDisposable
 
     private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(params string[] args) =>
         SettingsSources.Read(args, _folder, _prefix);
+
+    private async Task<string> ErrorOfStartAsync()
+    {
+        WriteFile("""{"Http": {"Port": 0}, "Data": {"Directory": ""}, "Log": {"Level": "off"}}""");
+        var (settings, errors) = Read();
+        Assert.Empty(errors);
+        return (await Assert.ThrowsAnyAsync<Exception>(() => ProgramHost.StartAsync(settings))).Message;
+    }
 
     private void WriteFile(string text) => File.WriteAllText(Path.Combine(_folder, "appsettings.json"), text);
 
