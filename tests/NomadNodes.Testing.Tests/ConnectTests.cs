@@ -52,7 +52,7 @@ public sealed class ConnectTests
         await started.Nodes.AddAsync();
 
         Assert.Equal(HttpStatusCode.Forbidden, error.StatusCode);
-        Assert.Contains("Control:Token", error.Message, StringComparison.Ordinal);
+        Assert.EndsWith("Send the value of the setting Control:Token.", error.Message, StringComparison.Ordinal);
         Assert.Equal(2, (await with.Nodes.ListAsync()).Count);
     }
 
