@@ -51,15 +51,7 @@ public static class SettingsCheck
         Expect(
             settings.History.Capacity is >= 0 and <= MaxHistory,
             $"History:Capacity: {settings.History.Capacity} is not between 0 and {MaxHistory}.");
-        var seeds = settings.Seeds.Directory;
-        Expect(seeds.Length == 0 || Directory.Exists(seeds), $"Seeds:Directory: the directory '{seeds}' does not exist.");
-        if (!SeedFiles.IsBuiltIn(settings.Seed) && SeedFiles.PathOrNull(settings, settings.Seed) is null)
-        {
-            var names = SeedFiles.NamesFor(settings);
-            var suggestion = Suggestion.Sentence(settings.Seed, names);
-            errors.Add($"Seed: '{settings.Seed}' is not a file and not one of {string.Join(", ", names)}.{suggestion}");
-        }
-
+        errors.AddRange(ErrorsOfSeeds(settings));
         Expect(settings.Control.MaxSnapshots >= 0, $"Control:MaxSnapshots: {settings.Control.MaxSnapshots} is negative. Use 0 or more.");
         Expect(
             settings.Control.MaxClusters is >= 0 and <= MaxClusters,
@@ -127,6 +119,22 @@ public static class SettingsCheck
     internal static IPAddress? ParseAddress(string text) =>
         text.Equals("localhost", StringComparison.OrdinalIgnoreCase) ? IPAddress.Loopback
             : IPAddress.TryParse(text, out var address) ? address : null;
+
+    private static IEnumerable<string> ErrorsOfSeeds(ServerSettings settings)
+    {
+        var (seed, folder, files) = (settings.Seed, settings.Seeds.Directory, SeedFiles.Find(settings));
+        // A folder inside a denied one only seems to be missing.
+        if (folder.Length > 0 && !Directory.Exists(folder) && !files.IsFolderDenied)
+        {
+            yield return $"Seeds:Directory: the directory '{folder}' does not exist.";
+        }
+
+        if (!SeedFiles.IsBuiltIn(seed) && files.PathOrNull(seed) is null)
+        {
+            yield return files.FolderError
+                ?? $"Seed: '{seed}' is not a file and not one of {string.Join(", ", files.Names)}.{Suggestion.Sentence(seed, files.Names)}";
+        }
+    }
 
     private static IEnumerable<string> ErrorsOfTlsFiles(TlsSettings tls)
     {

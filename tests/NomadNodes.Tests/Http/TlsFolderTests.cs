@@ -2,9 +2,9 @@ using System.Net.Security;
 using System.Runtime.Versioning;
 using System.Security.Cryptography.X509Certificates;
 using NomadNodes.Cli;
+using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Settings;
-using NomadNodes.Storage;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Http;

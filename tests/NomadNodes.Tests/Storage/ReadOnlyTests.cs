@@ -1,4 +1,5 @@
 using System.Runtime.Versioning;
+using NomadNodes.Errors;
 using NomadNodes.Storage;
 using NomadNodes.Tests.Support;
 

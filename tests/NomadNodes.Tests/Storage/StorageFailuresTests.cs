@@ -1,4 +1,5 @@
 using Microsoft.Data.Sqlite;
+using NomadNodes.Errors;
 using NomadNodes.Storage;
 using NomadNodes.Tests.Support;
 

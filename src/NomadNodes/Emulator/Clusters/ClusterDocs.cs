@@ -31,8 +31,9 @@ internal static class ClusterDocs
     {
         Details = """
             * A name has up to 63 letters, digits and hyphens. The setting `Control:MaxClusters` limits the number of clusters.
-            * The body has the fields of a reset, a `Port`, and a `Clock` whose `Now` is the start time of a manual clock. A reset of the
-              cluster returns to these values.
+            * The body has the fields of a reset, except for `Document`, `BootstrapSecret` and `Waits`. It also has a `Port` and a `Clock`.
+              `Waits` belongs in the `Clock`, whose `Now` is the start time of a manual clock. A reset of the cluster returns to these
+              values.
             * If the `Port` is in use, the call returns 409. Without a `Port`, the `Address` is `http://` followed by the `Host`.
             * The `Host` has the port at which you have reached the server, such as the published port of a container.
             * The header takes precedence over the host name, and a request that names an unknown cluster gets 404. The host name works with

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
@@ -30,12 +31,13 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
             return new StateDocument();
         }
 
-        if (SeedFiles.PathOrNull(settings, wanted) is { } path)
+        var files = SeedFiles.Find(settings);
+        if (files.PathOrNull(wanted) is { } path)
         {
             return ReadFile(path, errors);
         }
 
-        errors.Add(Suggestion.NotOneOf("Seed", wanted, SeedFiles.NamesFor(settings)));
+        errors.Add(files.FolderError ?? Suggestion.NotOneOf("Seed", wanted, files.Names));
         return null;
     }
 
@@ -44,7 +46,7 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
     /// <param name="errors">Receives the warnings.</param>
     public void WarnOfHiddenFiles(string? name, DocumentErrors errors)
     {
-        foreach (var (hidden, path) in SeedFiles.HiddenFiles(settings).Where(file => name is null || file.Name == name))
+        foreach (var (hidden, path) in SeedFiles.Find(settings).HiddenFiles.Where(file => name is null || file.Name == name))
         {
             errors.Warn(path, () => $"Seed {path}: was not used, because '{hidden}' is a built-in seed. Rename the file.");
         }
@@ -86,7 +88,7 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            errors.Add(error.Message);
+            errors.Add(ServerUser.Explain(error, neededRight: "read the file"));
             return null;
         }
     }

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator;
 
@@ -15,7 +16,11 @@ internal static class SeedControlEndpoints
         control.MapGet("/schema/seed.json", GetSchema).Describe(() => SeedDocs.Schema);
     }
 
-    private static ControlResult<SeedList> List(ResetSeeds seeds) => new SeedList(seeds.SeedNames, seeds.DefaultSeed);
+    private static ControlResult<SeedList> List(ServerSettings settings)
+    {
+        var files = SeedFiles.Find(settings);
+        return files.FolderError is { } error ? new ControlError([error]) : new SeedList(files.Names, settings.Seed);
+    }
 
     private static FileStreamHttpResult GetSchema() =>
         TypedResults.Stream(EmbeddedFiles.Open("NomadNodes.Seeds.seed.schema.json"), "application/schema+json");

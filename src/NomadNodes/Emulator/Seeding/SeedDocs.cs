@@ -10,7 +10,8 @@ internal static class SeedDocs
         "The response lists the [seeds](seed-a-cluster.md#choose-the-seed) that a reset and a new cluster accept. `Default` is the seed "
             + "that a reset uses if its body names none.",
         null,
-        ControlDocs.Response("The names.", """{"Seeds": ["demo", "empty"], "Default": "demo"}"""));
+        ControlDocs.Response("The names.", """{"Seeds": ["demo", "empty"], "Default": "demo"}"""),
+        "Seeds:Directory: '/seeds' cannot be read: Access to the path '/seeds' is denied.");
 
     public static readonly EndpointDoc Schema = ControlDocs.Call(
         "Get the JSON schema of seeds and exported states",

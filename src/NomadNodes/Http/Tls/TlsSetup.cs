@@ -1,8 +1,8 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using NomadNodes.Errors;
 using NomadNodes.Settings;
-using NomadNodes.Storage;
 
 namespace NomadNodes.Http;
 
@@ -55,7 +55,7 @@ internal static class TlsSetup
         }
         catch (Exception error) when (IsFileError(error))
         {
-            var cause = Describe(error, neededRight: "read and write the folder");
+            var cause = ServerUser.Explain(error, neededRight: "read and write the folder");
             throw new SettingsException([$"{DirectoryKey}: the certificates cannot be created in '{files.Folder}': {cause}"]);
         }
 
@@ -100,11 +100,6 @@ internal static class TlsSetup
     private static bool IsFileError(Exception error) =>
         error is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException;
 
-    // The image has no shell, so a user cannot look up which user the server has.
-    private static string Describe(Exception error, string neededRight) => error is UnauthorizedAccessException
-        ? $"{error.Message} Give {ServerUser.Text} the right to {neededRight}, or run the server as its owner."
-        : error.Message;
-
     private static X509Certificate2Collection Certificates(string file) => PemCertificate.LoadAll(file) is { Count: > 0 } certificates
         ? certificates
         : throw new CryptographicException("the file does not contain a certificate");
@@ -117,7 +112,7 @@ internal static class TlsSetup
         }
         catch (Exception error) when (IsFileError(error))
         {
-            throw new SettingsException([$"{key}: '{file}' cannot be used: {Describe(error, neededRight: "read the file")}"]);
+            throw new SettingsException([$"{key}: '{file}' cannot be used: {ServerUser.Explain(error, neededRight: "read the file")}"]);
         }
     }
 }

@@ -6,8 +6,11 @@ import { model, on } from "./feed.js";
 import { html } from "./html.js";
 import { plural } from "./text.js";
 
-/** @type {string[]} The names of the seeds. */
-export let seeds = [];
+/** The names of the seeds. The built-in ones work even if the server cannot read its folder of seeds. */
+export let seeds = ["demo", "empty"];
+
+/** Why the seeds could not be listed, or an empty string. */
+export let seedsError = "";
 
 /** @type {Promise<{ Seeds: string[] }> | undefined} */
 let request;
@@ -16,7 +19,7 @@ let request;
 export const onSeeds = listener => on(["state", "connection"], async () => {
   if (model.isConnected) {
     request ??= json("/_emulator/seeds").finally(() => request = undefined);
-    await request.then(({ Seeds }) => seeds = Seeds, () => {});
+    await request.then(({ Seeds }) => [seeds, seedsError] = [Seeds, ""], error => seedsError = error.message);
   }
   listener();
 });

@@ -4,7 +4,7 @@ import { act, announce, cluster, curl, readForAction, request } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html, render } from "./html.js";
-import { lossText, newSnapshotName, onSeeds, reset, restore, seeds } from "./restore.js";
+import { lossText, newSnapshotName, onSeeds, reset, restore, seeds, seedsError } from "./restore.js";
 import { plural } from "./text.js";
 
 customElements.define("nn-state", class extends HTMLElement {
@@ -30,6 +30,7 @@ customElements.define("nn-state", class extends HTMLElement {
           <tr data-key="${Name}"><td class="wide"><b>${Name}</b> <small>index ${Index}</small></td><td class="actions"><button data-do="restore" value="${Name}">Restore…</button> <button data-do="forget" value="${Name}">Delete…</button></td></tr>`)}</table>`}
         <footer><button class="primary" data-do="save">Save a snapshot…</button></footer></section>
       <section class="card"><h2>Seeds</h2><p class="hint">What a cluster starts with. A reset replaces everything in it.</p>
+        ${seedsError && html`<p class="hint">${seedsError}</p>`}
         <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset…</button></td></tr>`)}</table></section>
       <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too. A download has no secrets of tokens or variables, so it is no <a href="/_emulator/docs/back-up-data.md" target="_blank">backup</a>.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
