@@ -20,6 +20,7 @@ public sealed partial class ExampleTests
     [InlineData("docs/add-and-fail-nodes.md")]
     [InlineData("docs/node-pools.md")]
     [InlineData("docs/testing.md", "Host the server with WebApplicationFactory")]
+    [InlineData("docs/testing.md", "Use a server that runs elsewhere")]
     [InlineData("src/NomadNodes/README.md")]
     [InlineData("src/NomadNodes.Filtering/README.md")]
     [InlineData("src/NomadNodes.Testing/README.md")]
@@ -30,10 +31,31 @@ public sealed partial class ExampleTests
             .ToHashSet();
         var example = CodeBlock.AllOf(page, "csharp").First(block => section is null || block.Section == section).Lines
             .Where(line => !line.StartsWith("using NomadNodes", StringComparison.Ordinal))
+            .Select(line => line.Replace("""new Uri("http://127.0.0.1:4646")""", "server.Address", StringComparison.Ordinal))
             .ToList();
 
         Assert.NotEmpty(example);
         Assert.All(example, line => Assert.Contains(line.Trim(), source));
+    }
+
+    [Fact]
+    public async Task ExampleOfASharedServer_Runs_BesideTheClusterOfAStoppedRun()
+    {
+        await using var server = await NomadServer.StartAsync();
+        await using var shared = NomadServer.Connect(server.Address);
+
+        await RunAsync(first => RunAsync(second =>
+        {
+            Assert.NotEqual(first.Address, second.Address);
+            return Task.CompletedTask;
+        }));
+
+        async Task RunAsync(Func<NomadServer, Task> test)
+        {
+            var name = $"test-{Guid.NewGuid()}";
+            await using var mine = await shared.Clusters.CreateAsync(name, o => (o.Clock, o.Port) = (ClockMode.Manual, 0));
+            await test(mine);
+        }
     }
 
     [Fact]
