@@ -11,6 +11,19 @@ public sealed class NodeApiPageTests
     private const string Page = "node-api.md";
     private const string Node = "f7476465-4d6e-c0de-26d0-e383c49be941";
 
+    // CommandTests runs the examples.
+    [Fact]
+    public void SectionOfEachEndpoint_HasACommandAndItsResponse()
+    {
+        var blocks = CodeBlock.AllOf($"docs/{Page}").ToLookup(block => block.Section);
+        var sections = ManualTable.RowsOf(Page, "| Method | Path | Parameters | Purpose |").Select(cells => cells[3].Split('[', ']')[1]);
+
+        Assert.All(sections, section => Assert.Collection(
+            blocks[section],
+            command => Assert.Equal(("bash", "curl"), (command.Language, command.Text.Split(' ')[0])),
+            response => Assert.NotEqual("bash", response.Language)));
+    }
+
     [Fact]
     public async Task ExampleOfEachError_GetsItsStatusAndMessage()
     {
