@@ -11,6 +11,8 @@ internal enum Bug
     DeadlineInSeconds,
     SkipsTheDrain,
     IgnoresCancellation,
+    IgnoresStoppingTasks,
+    GoesOnAfterATimeout,
     WaitsForIneligible,
     CountsIneligibleNodes,
     UsesOldMetadata,
@@ -103,7 +105,9 @@ internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string,
             return false;
         }
 
-        await WaitUntilAsync(async () => !await IsBusyAsync(id));
+        var timeout = time.GetUtcNow().AddMinutes(5);
+        await WaitUntilAsync(async () =>
+            bug is Bug.IgnoresStoppingTasks || (bug is Bug.GoesOnAfterATimeout && time.GetUtcNow() > timeout) || !await IsBusyAsync(id));
         return true;
     }
 

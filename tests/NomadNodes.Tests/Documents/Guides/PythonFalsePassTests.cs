@@ -13,8 +13,22 @@ public sealed class PythonFalsePassTests
             Command.TestRunnerLimit,
             Repository.PathOf("tests", "fixtures", "false-passes"),
             UserEnvironment.WithProgram(),
-            ["pytest", "-p", "pytest_nomadnodes", "-p", "no:cacheprovider"]);
+            ["pytest", "-p", "pytest_nomadnodes", "-p", "no:cacheprovider", "-k", "not slow_tasks"]);
 
         Assert.True(code == 0, output);
+    }
+
+    [ToolsFact("sh", "pytest")]
+    public async Task CommandForSlowTasks_CatchesItsBugs()
+    {
+        var command = CodeBlock.AllOf("docs/false-passes.md", "bash").Single().Text;
+        var environment = UserEnvironment.WithProgram();
+        environment["PYTEST_ADDOPTS"] = "-p pytest_nomadnodes -p no:cacheprovider";
+
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit, Repository.PathOf("tests", "fixtures", "false-passes"), environment, ["sh", "-ec", command]);
+
+        Assert.True(code == 0, output);
+        Assert.Contains("3 passed", output, StringComparison.Ordinal);
     }
 }
