@@ -9,7 +9,13 @@ public sealed class KeeperClutterTests
     [Fact]
     public async Task Upgrade_PutsUpWithAllKindsOfClutter()
     {
-        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Realistic) = (ClockMode.Manual, true));
+        await using var nomad = await NomadServer.StartAsync(o =>
+        {
+            o.Clock = ClockMode.Manual;
+            o.Realistic = true;
+            // Tasks that stop between two rounds of the service would hide a termination that comes too early.
+            o.StopDelay = TimeSpan.FromMinutes(2);
+        });
         await using var fleet = new TestFleet(nomad);
         await fleet.LaunchAsync("v1");
         await fleet.LaunchAsync("v1");

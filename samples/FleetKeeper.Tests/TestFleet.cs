@@ -14,9 +14,14 @@ internal sealed class TestFleet(NomadServer nomad) : WebApplicationFactory<Progr
 
     public TimeSpan BootTime { get; set; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>Gets the pool that the service reads. The machines always join the pool "default".</summary>
+    public string PoolSetting { get; init; } = "default";
+
     /// <summary>Starts the service, and returns its host.</summary>
     public IHost StartKeeper() => this.WithNomad(nomad, useClock: true)
-        .WithWebHostBuilder(builder => builder.ConfigureTestServices(services => services.AddSingleton<ICloud>(this)))
+        .WithWebHostBuilder(builder => builder
+            .UseSetting("Pool", PoolSetting)
+            .ConfigureTestServices(services => services.AddSingleton<ICloud>(this)))
         .Services.GetRequiredService<IHost>();
 
     public Task<Machine[]> ListAsync(CancellationToken stop = default) => Task.FromResult(_nodeIds.Keys.ToArray());

@@ -4,6 +4,18 @@ namespace FleetKeeper;
 /// Keeps a node pool at its minimum size, grows it while jobs wait, and replaces machines with an old image one at a time. Each round
 /// decides on what Nomad and the cloud report, so a failed round needs no repair.
 /// </summary>
+/// <remarks>
+/// The sample has these limits:
+/// <list type="bullet">
+/// <item>It terminates a machine whose node is down in two rounds in a row, even during a reboot or a partial network outage.</item>
+/// <item>It terminates a machine that needs more than ten minutes to boot.</item>
+/// <item>While more machines are broken than ready, it only logs an error.</item>
+/// <item>While a node is disconnected, it neither grows the pool for a job nor replaces an old image.</item>
+/// <item>It purges the pool's nodes that are down and that the cloud does not list, so it must own the whole pool.</item>
+/// <item>It grows the pool to its maximum for a job that fits on no machine, such as one with a misspelled constraint.</item>
+/// <item>It starts a drain again that an operator has cancelled.</item>
+/// </list>
+/// </remarks>
 internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvider time, IConfiguration settings, ILogger<Keeper> log)
     : BackgroundService
 {
@@ -14,6 +26,7 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
     private readonly string _image = settings["Image"] ?? "v2";
     private readonly int _minimum = settings.GetValue("Minimum", 2);
     private readonly int _maximum = settings.GetValue("Maximum", 10);
+    private Machine[] _brokenBefore = [];
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -42,23 +55,37 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
         bool IsBroken(Machine machine) =>
             NodeOf(machine)?.Status == "down" || (IsBooting(machine) && time.GetUtcNow() - machine.Launched > BootTimeout);
 
-        // A node whose agent still runs would register again, so the machine ends first.
-        foreach (var node in nodes.Where(node => node.Status == "down" && machines.All(machine => machine.Name != node.Name)))
+        // If most machines look broken, the cause is more likely the network or the setting Pool.
+        var broken = machines.Where(IsBroken).ToArray();
+        var ready = machines.Count(machine => NodeOf(machine)?.Status == "ready");
+        if (broken.Length > ready)
+        {
+            LogMostAreBroken(log, broken.Length, _pool);
+            _brokenBefore = [];
+            return;
+        }
+
+        // In an outage, nodes go down and return one by one, so a node must be down in two rounds.
+        var dead = broken.FirstOrDefault(machine => IsBooting(machine) || _brokenBefore.Contains(machine));
+        _brokenBefore = broken;
+
+        // A node whose agent still runs would register again, so the machine ends first. A ready node shows that heartbeats arrive.
+        foreach (var node in nodes.Where(node => ready > 0 && node.Status == "down" && machines.All(machine => machine.Name != node.Name)))
         {
             await nomad.PurgeAsync(node, stop);
         }
 
-        if (machines.FirstOrDefault(IsBroken) is { } broken)
+        if (dead is not null)
         {
-            await cloud.TerminateAsync(broken, stop);
+            await cloud.TerminateAsync(dead, stop);
         }
         else if (machines.Length < _minimum)
         {
             await cloud.LaunchAsync(_image, replaces: null, stop);
         }
-        else if (machines.Any(IsBooting))
+        else if (ready < machines.Length)
         {
-            // Its capacity is on the way.
+            // A machine still boots, or its node can return, so its capacity is on the way.
         }
         else if (machines.Length < _maximum && await nomad.HasBlockedJobAsync(_pool, stop))
         {
@@ -89,4 +116,9 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A request to Nomad has failed: {Reason}")]
     private static partial void LogFailed(ILogger logger, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "{Count} machine(s) have no ready node in the pool {Pool}. Check the network and the setting Pool.")]
+    private static partial void LogMostAreBroken(ILogger logger, int count, string pool);
 }
