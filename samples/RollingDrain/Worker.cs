@@ -7,8 +7,12 @@ using System.Text.Json.Nodes;
 namespace RollingDrain;
 
 /// <summary>Retires the nodes of the class "old", one after another: it drains a node, ends its machine, and purges it.</summary>
+/// <remarks>
+/// It stops with an exception if a drain is cancelled, a busy node is down, or a request gets no response. It retries a server error
+/// for less than a second. It does not check that the other nodes have capacity for the allocations.
+/// </remarks>
 /// <param name="nomad">The client for Nomad's API.</param>
-/// <param name="endMachine">Ends the machine of the node with an ID, as a cloud does.</param>
+/// <param name="endMachine">Ends the machine of the node with an ID, as a cloud does. It can return before the machine is off.</param>
 internal class Worker(HttpClient nomad, Func<string, Task> endMachine)
 {
     private const int MaxAttempts = 5;
@@ -29,20 +33,30 @@ internal class Worker(HttpClient nomad, Func<string, Task> endMachine)
         var withinAnHour = new { DrainSpec = new { Deadline = 3_600_000_000_000 } };
         using var drain = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/drain", withinAnHour);
         await WaitForDrainAsync(id);
-        // A node whose agent still runs would register again.
         await endMachine(id);
+        // A node whose agent still runs would register again.
+        await WaitUntilAsync($"/v1/node/{id}", node => (string?)node["Status"] == "down");
         using var purge = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/purge");
     }
 
     protected virtual async Task WaitForDrainAsync(string id)
     {
-        await WaitUntilAsync($"/v1/node/{id}", node => node["DrainStrategy"] is null);
+        var drained = await WaitUntilAsync($"/v1/node/{id}", node => node["DrainStrategy"] is null);
+        if ((string?)drained["LastDrain"]?["Status"] != "complete")
+        {
+            throw new InvalidOperationException($"The drain of the node {id} was cancelled.");
+        }
+
         // A drain that reaches its deadline ends while tasks still stop.
-        await WaitUntilAsync($"/v1/node/{id}/allocations", allocations => !allocations.AsArray().Any(IsWork));
+        var left = await WaitUntilAsync($"/v1/node/{id}/allocations", allocations => !HasWork(allocations, "pending", "running"));
+        if (HasWork(left, "lost", "unknown"))
+        {
+            throw new InvalidOperationException($"Nomad has lost contact with the node {id}, whose tasks may still run.");
+        }
 
         // A system job can stay on a drained node for ever.
-        static bool IsWork(JsonNode? allocation) =>
-            (string?)allocation!["ClientStatus"] is "pending" or "running" && (string?)allocation["Job"]!["Type"] is "service" or "batch";
+        static bool HasWork(JsonNode allocations, params string[] statuses) => allocations.AsArray()
+            .Any(one => statuses.Contains((string)one!["ClientStatus"]!) && (string?)one["Job"]!["Type"] is "service" or "batch");
     }
 
     protected virtual string BlockUntilAfter(ulong index) => $"?index={index}&wait=60s";
@@ -66,22 +80,23 @@ internal class Worker(HttpClient nomad, Func<string, Task> endMachine)
         return ids;
     }
 
-    private async Task WaitUntilAsync(string path, Func<JsonNode, bool> isDone)
+    private async Task<JsonNode> WaitUntilAsync(string path, Func<JsonNode, bool> isDone)
     {
         var index = 0UL;
         var waited = Stopwatch.StartNew();
         while (waited.Elapsed < MaxWait)
         {
             using var response = await SendAsync(HttpMethod.Get, path + BlockUntilAfter(index));
-            if (isDone((await response.Content.ReadFromJsonAsync<JsonNode>())!))
+            var value = (await response.Content.ReadFromJsonAsync<JsonNode>())!;
+            if (isDone(value))
             {
-                return;
+                return value;
             }
 
             index = ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
         }
 
-        throw new TimeoutException($"The drain has not ended after {MaxWait}: see {path}.");
+        throw new TimeoutException($"The drain or the shutdown has not ended after {MaxWait}: see {path}.");
     }
 
     private async Task<HttpResponseMessage> SendAsync(HttpMethod method, string target, object? body = null)

@@ -13,7 +13,7 @@ public sealed class WrongWorkerTests
 
     [Fact]
     public async Task PurgingBeforeTheDrainEndsIsCaught() => Assert.Contains(
-        "was removed before a drain of it was complete",
+        "The service turned off the busy machine",
         await FailureAsync((client, end) => new PurgesTooEarly(client, end), tests => tests.NodesAreDrainedBeforeTheyArePurged()));
 
     [Fact]

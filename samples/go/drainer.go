@@ -1,4 +1,7 @@
 // Package drainer retires nodes of a Nomad cluster one at a time, with a cooldown between them. Standard library only.
+//
+// It stops with an error if a drain is cancelled, or a busy node is down. It does not check that the other nodes have
+// capacity for the allocations. Its requests and waits have no timeout, so give it a context with a deadline.
 package drainer
 
 import (
@@ -14,7 +17,7 @@ type Drainer struct {
 	Nomad    Nomad
 	Deadline time.Duration
 	Cooldown time.Duration
-	// EndMachine ends the machine of the node with an ID, as a cloud does.
+	// EndMachine ends the machine of the node with an ID, as a cloud does. It can return before the machine is off.
 	EndMachine func(context.Context, string) error
 	// Sleep waits for the cooldown, and before a retry. A test sets it to a sleep on the cluster's clock.
 	Sleep func(context.Context, time.Duration) error
@@ -56,7 +59,7 @@ func (d *Drainer) RetireClass(ctx context.Context, class string) error {
 func (d *Drainer) watch(ctx context.Context, class string, found chan<- string) error {
 	seen := map[string]bool{}
 	query := url.Values{"filter": {fmt.Sprintf("NodeClass == %q", class)}}
-	return follow(ctx, d.Nomad, "/v1/nodes", query, func(nodes []struct{ ID string }) bool {
+	_, err := follow(ctx, d.Nomad, "/v1/nodes", query, func(nodes []struct{ ID string }) bool {
 		for _, node := range nodes {
 			if !seen[node.ID] {
 				seen[node.ID] = true
@@ -68,6 +71,7 @@ func (d *Drainer) watch(ctx context.Context, class string, found chan<- string) 
 		}
 		return len(nodes) == 0
 	})
+	return err
 }
 
 func (d *Drainer) retire(ctx context.Context, id string) error {
@@ -76,15 +80,26 @@ func (d *Drainer) retire(ctx context.Context, id string) error {
 	if _, err := d.Nomad.send(ctx, "POST", path+"/drain", drain, nil); err != nil {
 		return err
 	}
-	if err := follow(ctx, d.Nomad, path, url.Values{}, isDrained); err != nil {
+	drained, err := follow(ctx, d.Nomad, path, url.Values{}, isDrained)
+	if err != nil {
 		return err
 	}
+	if drained.LastDrain.Status != "complete" {
+		return fmt.Errorf("the drain of the node %s was cancelled", id)
+	}
 	// A drain that reaches its deadline ends while tasks still stop.
-	if err := follow(ctx, d.Nomad, path+"/allocations", url.Values{}, hasNoWork); err != nil {
+	left, err := follow(ctx, d.Nomad, path+"/allocations", url.Values{}, hasNoWork)
+	if err != nil {
+		return err
+	}
+	if hasWork(left, "lost") || hasWork(left, "unknown") {
+		return fmt.Errorf("the cluster has lost contact with the node %s, whose tasks may still run", id)
+	}
+	if err := d.EndMachine(ctx, id); err != nil {
 		return err
 	}
 	// A node whose agent still runs would register again.
-	if err := d.EndMachine(ctx, id); err != nil {
+	if _, err := follow(ctx, d.Nomad, path, url.Values{}, isDown); err != nil {
 		return err
 	}
 	// A purge whose response was lost has removed the node.
@@ -94,8 +109,18 @@ func (d *Drainer) retire(ctx context.Context, id string) error {
 	return nil
 }
 
-func isDrained(node struct{ DrainStrategy *struct{} }) bool {
+type nodeState struct {
+	Status        string
+	DrainStrategy *struct{}
+	LastDrain     struct{ Status string }
+}
+
+func isDrained(node nodeState) bool {
 	return node.DrainStrategy == nil
+}
+
+func isDown(node nodeState) bool {
+	return node.Status == "down"
 }
 
 type allocation struct {
@@ -103,15 +128,18 @@ type allocation struct {
 	Job          struct{ Type string }
 }
 
-// hasNoWork leaves out system jobs, which can stay on a drained node for ever.
 func hasNoWork(allocations []allocation) bool {
+	return !hasWork(allocations, "pending") && !hasWork(allocations, "running")
+}
+
+// hasWork leaves out system jobs, which can stay on a drained node for ever.
+func hasWork(allocations []allocation, status string) bool {
 	for _, one := range allocations {
-		isLive := one.ClientStatus == "pending" || one.ClientStatus == "running"
-		if isLive && (one.Job.Type == "service" || one.Job.Type == "batch") {
-			return false
+		if one.ClientStatus == status && (one.Job.Type == "service" || one.Job.Type == "batch") {
+			return true
 		}
 	}
-	return true
+	return false
 }
 
 func sleep(ctx context.Context, duration time.Duration) error {

@@ -2,6 +2,7 @@ package drainer
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -106,4 +107,79 @@ func TestDrainerSurvivesALostResponse(t *testing.T) {
 	nomad.Run(retireOld(newDrainer(nomad)))
 
 	nomad.Call("GET", "/_emulator/requests/check?path=/v1/node/:id/purge&count=2", nil, nil)
+}
+
+func TestNodeIsPurgedAfterItsMachineIsOff(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	nomad.AddNodes(old, "old-1")
+	drainer := newDrainer(nomad)
+	shutdown := make(chan error, 1)
+
+	// An early purge has the hint purged-while-alive, which fails the test.
+	nomad.Run(func(ctx context.Context) error {
+		// A cloud accepts the call at once, and turns the machine off later.
+		drainer.EndMachine = func(_ context.Context, id string) error {
+			go func() {
+				err := nomad.Sleep(ctx, 2*time.Minute)
+				if err == nil {
+					err = nomad.TerminateByService(ctx, id)
+				}
+				shutdown <- err
+			}()
+			return nil
+		}
+		if err := drainer.RetireClass(ctx, "old"); err != nil {
+			return err
+		}
+		return <-shutdown
+	})
+
+	nomad.Check("drained-before-removal")
+}
+
+func TestCancelledDrainStopsTheDrainer(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	node := nomad.AddNodes(old, "old-1")[0]
+	// No other node has capacity, so the drain lasts until the operator cancels it.
+	nomad.RunJob("web", 2)
+	drainer := newDrainer(nomad)
+
+	var err error
+	nomad.Run(func(ctx context.Context) error {
+		cancelled := make(chan error, 1)
+		go func() {
+			err := nomad.Sleep(ctx, 10*time.Minute)
+			if err == nil {
+				err = nomad.Try(ctx, "POST", "/v1/node/"+node+"/drain", nomadtest.Object{"MarkEligible": true}, nil)
+			}
+			cancelled <- err
+		}()
+		err = drainer.RetireClass(ctx, "old")
+		return <-cancelled
+	})
+
+	if err == nil || !strings.Contains(err.Error(), "was cancelled") {
+		t.Errorf("the drainer returned %v, want an error about the cancelled drain", err)
+	}
+}
+
+func TestBusyNodeThatIsDownStopsTheDrainer(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	node := nomad.AddNodes(old, "old-1")[0]
+	nomad.RunJob("web", 2)
+	nomad.Call("PUT", "/_emulator/node/"+node+"/status", nomadtest.Object{"Status": "down"}, nil)
+	drainer := newDrainer(nomad)
+
+	var err error
+	nomad.Run(func(ctx context.Context) error {
+		err = drainer.RetireClass(ctx, "old")
+		return nil
+	})
+
+	if err == nil || !strings.Contains(err.Error(), "may still run") {
+		t.Errorf("the drainer returned %v, want an error about the lost allocations", err)
+	}
 }

@@ -84,13 +84,13 @@ func errorOf(status int, text []byte) error {
 	}
 }
 
-// follow reads a path with blocking queries until isDone accepts a response.
-func follow[T any](ctx context.Context, nomad Nomad, path string, query url.Values, isDone func(T) bool) error {
+// follow reads a path with blocking queries until isDone accepts a response, and returns that response.
+func follow[T any](ctx context.Context, nomad Nomad, path string, query url.Values, isDone func(T) bool) (T, error) {
 	for {
 		var value T
 		index, err := nomad.send(ctx, "GET", path+"?"+query.Encode(), nil, &value)
 		if err != nil || isDone(value) {
-			return err
+			return value, err
 		}
 		query.Set("index", index)
 	}
