@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 
+// Lists the nodes that drain. A node that leaves the list can still run tasks, for example after a cancelled drain.
 var builder = WebApplication.CreateBuilder(args);
 builder.Services.AddHttpClient(
     "nomad", client => client.BaseAddress = new Uri(builder.Configuration["NOMAD_ADDR"] ?? "http://127.0.0.1:4646"));

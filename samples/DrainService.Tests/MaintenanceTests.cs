@@ -70,6 +70,41 @@ public sealed class MaintenanceTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task Get_Waits_WhileTasksStopAfterTheDeadline()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.StopDelay) = (ClockMode.Manual, TimeSpan.FromMinutes(2)));
+        await using var service = new WebApplicationFactory<Program>().WithNomad(nomad);
+        using var client = service.CreateClient();
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("report", count: 1, j => j.OfType("batch").Ending(TimeSpan.FromHours(24)));
+        await client.PutAsync(PathOf(node.ID), null);
+
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(61));
+        Assert.Equal("draining", await StateAsync(client, node.ID));
+
+        var wait = StateAsync(client, node.ID, "?wait=true");
+        await nomad.Requests.WaitForWatchersAsync($"/v1/node/{node.ID}/allocations");
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(2));
+        Assert.Equal("empty", await wait);
+    }
+
+    [Fact]
+    public async Task Get_DoesNotReportEmpty_ForABusyNodeWithoutHeartbeats()
+    {
+        await using var nomad = await StartNomadAsync();
+        await using var service = new WebApplicationFactory<Program>().WithNomad(nomad);
+        using var client = service.CreateClient();
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web", count: 2);
+        await nomad.Nodes.SilenceAsync(node.ID);
+
+        await client.PutAsync(PathOf(node.ID), null);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
+
+        Assert.Equal("closed", await StateAsync(client, node.ID));
+    }
+
+    [Fact]
     public async Task Delete_GivesTheNodeBack()
     {
         await using var nomad = await StartNomadAsync();

@@ -4,6 +4,10 @@ using System.Net;
 namespace DrainService;
 
 /// <summary>The maintenance of nodes: PUT drains a node, GET returns its progress, and DELETE makes it eligible again.</summary>
+/// <remarks>
+/// Only the state "empty" means that the machine can be turned off. With ACLs, the token needs read-job in every namespace, because Nomad
+/// hides the other allocations. If Nomad does not respond, a request fails with status 500 after six minutes.
+/// </remarks>
 internal static class MaintenanceApi
 {
     private static readonly TimeSpan Deadline = TimeSpan.FromHours(1);
@@ -32,17 +36,19 @@ internal static class MaintenanceApi
     /// <param name="wait">Whether to respond only when the node is empty, or <see cref="MaxWait"/> has passed.</param>
     private static async Task<IResult> ShowAsync(string node, NomadClient nomad, bool wait = false, CancellationToken aborted = default)
     {
-        var index = 0UL;
+        var (nodeIndex, allocationsIndex) = (0UL, 0UL);
         var waited = Stopwatch.StartNew();
-        while (await nomad.FindNodeAsync(node, index, aborted) is var (found, newest))
+        while (await nomad.FindNodeAsync(node, nodeIndex, aborted) is var (found, newest))
         {
-            var state = StateOf(found);
+            var (unfinished, listIndex) = found.IsDrained ? await nomad.ListUnfinishedAsync(node, allocationsIndex, aborted) : ([], 0UL);
+            var state = StateOf(found, unfinished);
             if (!wait || state != "draining" || waited.Elapsed > MaxWait)
             {
                 return Results.Ok(new { Node = found.Name, State = state });
             }
 
-            index = newest;
+            // The next read waits for the node during the drain, and for its allocations afterwards.
+            (nodeIndex, allocationsIndex) = found.Drain ? (newest, 0UL) : (0UL, listIndex);
         }
 
         return Results.NotFound();
@@ -54,10 +60,12 @@ internal static class MaintenanceApi
         return Results.NoContent();
     }
 
-    private static string StateOf(Node node) => node switch
+    private static string StateOf(Node node, Allocation[] unfinished) => node switch
     {
         { Drain: true } => "draining",
-        { SchedulingEligibility: "ineligible", LastDrain.Status: "complete" } => "empty",
+        // A drain that reaches its deadline ends while tasks still stop.
+        { IsDrained: true } when unfinished.Any(allocation => allocation.IsLeaving) => "draining",
+        { IsDrained: true } when unfinished.Length == 0 => "empty",
         { SchedulingEligibility: "ineligible" } => "closed",
         _ => "in use",
     };

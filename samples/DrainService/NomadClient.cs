@@ -20,7 +20,18 @@ internal sealed class NomadClient(HttpClient http)
 
         await ThrowIfFailedAsync(response, aborted);
         var node = await response.Content.ReadFromJsonAsync<Node>(aborted);
-        return (node!, ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture));
+        return (node!, IndexOf(response));
+    }
+
+    /// <summary>Lists a node's unfinished allocations. It leaves out system jobs, which can stay on a drained node for ever.</summary>
+    public async Task<(Allocation[] Unfinished, ulong Index)> ListUnfinishedAsync(string id, ulong index, CancellationToken aborted)
+    {
+        using var response = await http.GetAsync(
+            new Uri($"/v1/node/{Uri.EscapeDataString(id)}/allocations?index={index}", UriKind.Relative), aborted);
+        await ThrowIfFailedAsync(response, aborted);
+        var all = await response.Content.ReadFromJsonAsync<Allocation[]>(aborted) ?? [];
+        var unfinished = all.Where(one => one is { ClientStatus: not ("complete" or "failed"), Job.Type: "service" or "batch" });
+        return ([.. unfinished], IndexOf(response));
     }
 
     public async Task DrainAsync(string id, TimeSpan deadline, CancellationToken aborted)
@@ -45,6 +56,9 @@ internal sealed class NomadClient(HttpClient http)
         await ThrowIfFailedAsync(response, aborted);
     }
 
+    private static ulong IndexOf(HttpResponseMessage response) =>
+        ulong.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture);
+
     // Nomad returns errors as plain text.
     private static async Task ThrowIfFailedAsync(HttpResponseMessage response, CancellationToken aborted)
     {
@@ -62,6 +76,19 @@ internal sealed class NomadException(HttpStatusCode status, string text) : Excep
 }
 
 /// <summary>The members of a node that the service uses.</summary>
-internal sealed record Node(string ID, string Name, bool Drain, string SchedulingEligibility, LastDrain? LastDrain);
+internal sealed record Node(string ID, string Name, bool Drain, string SchedulingEligibility, LastDrain? LastDrain)
+{
+    public bool IsDrained => this is { Drain: false, SchedulingEligibility: "ineligible", LastDrain.Status: "complete" };
+}
 
 internal sealed record LastDrain(string Status);
+
+internal sealed record Allocation(string ClientStatus, Transition DesiredTransition, AllocatedJob Job)
+{
+    /// <summary>Gets whether a drain has ordered the allocation to leave, and its tasks have not stopped yet.</summary>
+    public bool IsLeaving => this is { ClientStatus: "pending" or "running", DesiredTransition.Migrate: true };
+}
+
+internal sealed record Transition(bool? Migrate);
+
+internal sealed record AllocatedJob(string Type);
