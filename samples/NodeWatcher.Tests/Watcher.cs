@@ -16,7 +16,7 @@ public interface IWatcher
 }
 
 /// <summary>A watcher that survives a cluster in trouble. It does not know NomadNodes.</summary>
-/// <param name="wait">The wait of blocking queries. A real service takes minutes.</param>
+/// <param name="wait">The wait of blocking queries. Keep it well below HttpClient.Timeout, which is 100 s by default.</param>
 /// <param name="pause">The pause after a failure. A real service takes seconds, and adds a random part.</param>
 public sealed class Watcher(HttpClient nomad, TimeSpan wait, TimeSpan pause) : IWatcher
 {
@@ -34,7 +34,8 @@ public sealed class Watcher(HttpClient nomad, TimeSpan wait, TimeSpan pause) : I
                 read = await ReadAsync("", stop);
             }
 
-            index = read.Index;
+            // Before the first node joins, the index is 0, with which no query blocks.
+            index = Math.Max(read.Index, 1);
             report(read.Nodes);
         }
     }
@@ -67,8 +68,8 @@ public sealed class Watcher(HttpClient nomad, TimeSpan wait, TimeSpan pause) : I
             {
                 return await send();
             }
-            catch (HttpRequestException error)
-                when (error.StatusCode is null or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError)
+            catch (Exception error) when (error is TaskCanceledException { InnerException: TimeoutException }
+                or HttpRequestException { StatusCode: null or HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError })
             {
                 await Task.Delay(pause, stop);
             }

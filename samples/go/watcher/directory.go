@@ -1,4 +1,5 @@
 // Package watcher follows the running allocations of a cluster.
+// If a connection dies silently, its view can be ten minutes old.
 package watcher
 
 import (
@@ -51,6 +52,9 @@ func (d *Directory) Running() (running []Allocation) {
 }
 
 func (d *Directory) follow(ctx context.Context) error {
+	// A dead connection can stay open, so each stream ends after ten minutes.
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Minute)
+	defer cancel()
 	// Nomad does not say that it has forgotten events, so each stream begins with a list.
 	if err := d.list(ctx); err != nil {
 		return err

@@ -58,6 +58,8 @@ public sealed class OtherLanguagesTests
         var sample = Directory.GetFiles(Repository.PathOf("samples", "go", "watcher"), "*.go")
             .ToDictionary(file => Path.GetFileName(file), file => File.ReadAllText(file).ReplaceLineEndings("\n"));
 
+        // The guide does not print this test.
+        Assert.True(sample.Remove("silence_test.go"));
         Assert.Equal(sample, Guide.RunsOf("test-a-watcher.md")[^1].Files);
     }
 
