@@ -53,7 +53,7 @@ public sealed class GuideTests
         }
     }
 
-    private static Assembly Compile(IReadOnlyDictionary<string, string> files)
+    internal static Assembly Compile(IReadOnlyDictionary<string, string> files)
     {
         var compilation = CSharpCompilation.Create(
             $"Guide{Guid.NewGuid():N}",
