@@ -20,6 +20,22 @@ public sealed class KeeperOutageTests
     }
 
     [Fact]
+    public async Task Machine_InAnotherPool_IsNotTerminated()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await using var fleet = new TestFleet(nomad);
+        await fleet.LaunchAsync("v2");
+        fleet.Pool = "other";
+        await fleet.LaunchAsync("v2");
+        var machines = await fleet.ListAsync();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(11));
+
+        await nomad.Clock.RunForAsync(fleet.StartKeeper(), TimeSpan.FromMinutes(1));
+
+        Assert.Equivalent(machines, await fleet.ListAsync(), strict: true);
+    }
+
+    [Fact]
     public async Task NetworkOutage_TerminatesNoMachine()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

@@ -14,7 +14,10 @@ internal sealed class TestFleet(NomadServer nomad) : WebApplicationFactory<Progr
 
     public TimeSpan BootTime { get; set; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Gets the pool that the service reads. The machines always join the pool "default".</summary>
+    /// <summary>Gets or sets the pool that new machines join.</summary>
+    public string Pool { get; set; } = "default";
+
+    /// <summary>Gets the pool that the service reads.</summary>
     public string PoolSetting { get; init; } = "default";
 
     /// <summary>Starts the service, and returns its host.</summary>
@@ -28,7 +31,8 @@ internal sealed class TestFleet(NomadServer nomad) : WebApplicationFactory<Progr
 
     public async Task LaunchAsync(string image, string? replaces = null, CancellationToken stop = default)
     {
-        var node = await nomad.Nodes.AddAsync(n => n.WithMeta("image", image).WithResources(2000, 4096, 10_000).JoinsAfter(BootTime), stop);
+        var node = await nomad.Nodes.AddAsync(
+            n => n.InPool(Pool).WithMeta("image", image).WithResources(2000, 4096, 10_000).JoinsAfter(BootTime), stop);
         _nodeIds[new Machine(node.Name, image, replaces, nomad.Clock.Provider.GetUtcNow())] = node.ID;
     }
 

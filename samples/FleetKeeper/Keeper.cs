@@ -9,7 +9,7 @@ namespace FleetKeeper;
 /// <list type="bullet">
 /// <item>It terminates a machine whose node is down in two rounds in a row, even during a reboot or a partial network outage.</item>
 /// <item>It terminates a machine that needs more than ten minutes to boot.</item>
-/// <item>While more machines are broken than ready, it only logs an error.</item>
+/// <item>While more machines are broken than ready, or a machine has joined another pool, it only logs an error.</item>
 /// <item>While a node is disconnected, it neither grows the pool for a job nor replaces an old image.</item>
 /// <item>It purges the pool's nodes that are down and that the cloud does not list, so it must own the whole pool.</item>
 /// <item>It grows the pool to its maximum for a job that fits on no machine, such as one with a misspelled constraint.</item>
@@ -55,12 +55,12 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
         bool IsBroken(Machine machine) =>
             NodeOf(machine)?.Status == "down" || (IsBooting(machine) && time.GetUtcNow() - machine.Launched > BootTimeout);
 
-        // If most machines look broken, the cause is more likely the network or the setting Pool.
+        // If most machines look broken, or one is ready in another pool, the cause is more likely the network or the setting Pool.
         var broken = machines.Where(IsBroken).ToArray();
         var ready = machines.Count(machine => NodeOf(machine)?.Status == "ready");
-        if (broken.Length > ready)
+        if (broken.Length > ready || (broken.Length > 0 && await nomad.HasReadyNodeInAnyPoolAsync(broken, stop)))
         {
-            LogMostAreBroken(log, broken.Length, _pool);
+            LogNoReadyNode(log, broken.Length, _pool);
             _brokenBefore = [];
             return;
         }
@@ -120,5 +120,5 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "{Count} machine(s) have no ready node in the pool {Pool}. Check the network and the setting Pool.")]
-    private static partial void LogMostAreBroken(ILogger logger, int count, string pool);
+    private static partial void LogNoReadyNode(ILogger logger, int count, string pool);
 }

@@ -7,6 +7,9 @@ internal sealed class NomadClient(HttpClient http)
 
     public Task<Node[]> ListNodesAsync(string pool, CancellationToken stop) => ListAsync<Node>($"/v1/node/pool/{pool}/nodes", stop);
 
+    public async Task<bool> HasReadyNodeInAnyPoolAsync(Machine[] machines, CancellationToken stop) =>
+        (await ListAsync<Node>("/v1/nodes", stop)).Any(node => node.Status == "ready" && machines.Any(one => one.Name == node.Name));
+
     /// <summary>Gets whether a job of the pool, in any namespace, waits for capacity.</summary>
     public async Task<bool> HasBlockedJobAsync(string pool, CancellationToken stop)
     {
