@@ -26,14 +26,18 @@ func retireOld(drainer *Drainer) func(context.Context) error {
 func drainStarts(nomad *nomadtest.Cluster) []time.Time {
 	var history struct {
 		Changes []struct {
+			Name   string
 			Change string
 			Time   time.Time
 		}
 	}
 	nomad.Call("GET", "/_emulator/history", nil, &history)
 	var starts []time.Time
+	last := ""
 	for _, change := range history.Changes {
-		if change.Change == "drain-started" {
+		// The retry after a lost response can drain the same node again.
+		if change.Change == "drain-started" && change.Name != last {
+			last = change.Name
 			starts = append(starts, change.Time)
 		}
 	}
