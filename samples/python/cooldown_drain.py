@@ -1,4 +1,7 @@
-"""Retires the nodes of a class with a cooldown between them, also those that join in the meantime. Standard library only."""
+"""Retires the nodes of a class with a cooldown between them, also those that join in the meantime. Standard library only.
+
+It has the limits of rolling_drain.py.
+"""
 
 import json
 import queue

@@ -1,4 +1,7 @@
-"""Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only."""
+"""Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only.
+
+Nomad counts a node that is down as empty, although its machine can still run tasks.
+"""
 
 import http.client
 import json
@@ -64,5 +67,7 @@ class Nomad:
             if time.monotonic() > limit:
                 raise TimeoutError(f"{node['Name']} still drains ten minutes after its deadline.")
             node, index = self.ask("GET", f"/v1/node/{node_id}", index=index, wait="60s")
+        if node["LastDrain"]["Status"] != "complete":
+            raise RuntimeError(f"The drain of {node['Name']} was cancelled.")
         allocs, _ = self.ask("GET", f"/v1/node/{node_id}/allocations")
         return [alloc["Name"] for alloc in allocs or [] if alloc["ClientStatus"] == "running"]

@@ -1,4 +1,8 @@
-"""Retires the nodes of a class from a Nomad cluster: each is drained, ended and purged. Standard library only."""
+"""Retires the nodes of a class from a Nomad cluster: each is drained, ended and purged. Standard library only.
+
+It does not check for spare capacity, and does nothing for an unknown class.
+While any node is ready, it assumes that the machine of a node that is down runs nothing.
+"""
 
 import contextlib
 import json
@@ -9,7 +13,7 @@ from typing import Any
 
 from maintenance import Nomad
 
-# Ends the machine of the node with an ID, as a cloud does.
+# Ends the machine of the node with an ID, as a cloud does. It can return before the machine is off.
 EndMachine = Callable[[str], None]
 
 
@@ -32,11 +36,23 @@ def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None
         allocs, index = nomad.ask("GET", path, index=index, wait="60s")
 
 
+def wait_until_down(nomad: Nomad, node_id: str, seconds: int = 600) -> None:
+    """A purged node whose agent still runs would register again."""
+    alive, limit = f'ID == "{node_id}" and Status != down', time.monotonic() + seconds
+    nodes, index = nomad.ask("GET", "/v1/nodes", filter=alive)
+    while nodes:
+        if time.monotonic() > limit:
+            raise TimeoutError(f"{node_id} is not down, {seconds} s after its machine was terminated.")
+        nodes, index = nomad.ask("GET", "/v1/nodes", filter=alive, index=index, wait="60s")
+
+
 def retire(nomad: Nomad, node: Any, end_machine: EndMachine) -> None:
     nomad.drain_by_id(node["ID"])
     wait_for_allocations(nomad, node["ID"])
-    # A node whose agent still runs would register again.
+    if not nomad.ask("GET", "/v1/nodes", filter="Status == ready")[0]:
+        raise RuntimeError("No node is ready. If the network has failed, the machines still run their tasks.")
     end_machine(node["ID"])
+    wait_until_down(nomad, node["ID"])
     # If the response to a purge is lost, its retry finds no node.
     with contextlib.suppress(LookupError):
         nomad.ask("POST", f"/v1/node/{node['ID']}/purge")

@@ -39,3 +39,13 @@ def test_a_timeout_says_what_the_worker_waits_for(nomad, client):
     nomad.call("PUT", "/_emulator/faults", {"Name": "slow", "Path": "/v1/nodes", "Delay": "10m"})
     with pytest.raises(TimeoutError, match=r"GET /v1/nodes.*: in progress \(fault rule slow\)"):
         nomad.run(lambda: client.drain("web-1"), timeout=2)
+
+
+def test_a_cancelled_drain_is_an_error(nomad, client):
+    nomad.run_job("web", 4)
+    node = nomad.call("GET", "/v1/job/web/allocations")[0]["NodeID"]
+    drain = nomad.start(lambda: pytest.raises(RuntimeError, client.drain_by_id, node))
+    nomad.run_until(lambda: nomad.call("GET", f"/v1/node/{node}")["Drain"])
+    nomad.call("POST", f"/v1/node/{node}/drain", {"DrainSpec": None, "MarkEligible": True})
+    nomad.run_until(drain.done)
+    assert drain.result().match("was cancelled")
