@@ -29,3 +29,9 @@ test('what happens to a node is told in order', async () => {
     await events.return();
     assert.deepEqual([down, ready].map(({ value }) => `${value.name} ${value.status}`), ['web-1 down', 'web-1 ready']);
 });
+
+test('a failed read of the index is an error, and replays no old events', async () => {
+    await control('PUT', '/nodes', [{ Name: 'web-1', Status: 'down' }]);
+    await control('PUT', '/faults', { Path: '/v1/nodes', Status: 500, Count: 1 });
+    await assert.rejects(watchNodes(address, { signal: AbortSignal.timeout(30_000) }).next(), /500/);
+});
