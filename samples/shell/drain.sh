@@ -1,5 +1,6 @@
 #!/bin/sh
 # Drains a node and waits until nothing is left on it, with nothing but curl. Works against a real Nomad as well.
+# It stops at the first failed request. Nomad counts a node that is down as empty, although its machine can still run tasks.
 # usage: NOMAD_ADDR=http://127.0.0.1:4646 ./drain.sh NODE-NAME
 set -eu
 address=${NOMAD_ADDR:-http://127.0.0.1:4646}
@@ -9,7 +10,12 @@ trap 'rm -f "$headers"' EXIT
 
 ask() { curl --fail --silent --show-error --max-time 90 "$@"; }
 
-find_id() { ask -G "$address/v1/nodes" --data-urlencode "filter=$1" | sed -n 's/.*"ID":"\([^"]*\)".*/\1/p'; }
+find_id() {
+    # A pipe would hide the exit code of curl.
+    nodes=$(ask -G "$address/v1/nodes" --data-urlencode "filter=$1") || exit
+    # Host volumes have an ID too. The field after the node's ID depends on the version of Nomad.
+    printf '%s\n' "$nodes" | sed -En 's/.*"ID":"([^"]*)","(Attributes|LastDrain)".*/\1/p'
+}
 
 # A machine that was replaced leaves a dead node with the same name.
 id=$(find_id "Name == \"$name\" and Status != down")
@@ -19,13 +25,22 @@ id=$(find_id "Name == \"$name\" and Status != down")
 ask -X PUT "$address/v1/node/$id/drain" -d '{"DrainSpec": {"Deadline": 3600000000000}}' >/dev/null
 echo "$name: draining"
 
-# Each answer has an index. Asked with it, the server answers when there is something newer, so that nobody polls.
-index=0
-status=
 limit=$(($(date +%s) + 4200))
-while [ "$status" != complete ]; do
-    [ "$(date +%s)" -lt "$limit" ] || { echo "$name: the drain has not completed in 70 minutes." >&2; exit 1; }
-    status=$(ask -D "$headers" "$address/v1/node/$id?index=$index&wait=60s" | sed -n 's/.*"LastDrain":{[^}]*"Status":"\([^"]*\)".*/\1/p')
-    index=$(tr -d '\r' <"$headers" | sed -n 's/^X-Nomad-Index: //p')
-done
+
+# Reads the path $1 into $body for as long as it matches $2. With the last index, the server responds when there is something newer.
+wait_while() {
+    index=0
+    while [ "$(date +%s)" -lt "$limit" ]; do
+        body=$(ask -D "$headers" "$address/v1/$1?index=$index&wait=60s")
+        printf %s "$body" | grep -Eq "$2" || return 0
+        index=$(grep -i '^X-Nomad-Index:' "$headers" | tr -cd 0-9)
+    done
+    echo "$name: the drain has not completed in 70 minutes." >&2
+    exit 1
+}
+
+wait_while "node/$id" '"Drain":true'
+printf %s "$body" | grep -q '"Status":"complete"' || { echo "$name: the drain was cancelled." >&2; exit 1; }
+# A drain that reaches its deadline ends while tasks still stop.
+wait_while "node/$id/allocations" '"ClientStatus":"(pending|running)"'
 echo "$name: complete"

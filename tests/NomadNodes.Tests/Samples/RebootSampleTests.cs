@@ -48,4 +48,19 @@ public sealed class RebootSampleTests : IDisposable
         send '_emulator/history/check/unavailable-at-most?count=1'
         send v1/nodes | jq -e 'all(.SchedulingEligibility == "eligible" and .LastDrain.Status == "complete")'
         """, "--strict");
+
+    [ToolsFact("sh", "curl", "jq")]
+    public Task SlowShutdownAndBoot_AreAwaited_WhileTheNodeStaysReady() => _scripts.RunAsync(0, Setup + """
+        send v1/job/web -X DELETE; sleep 1m # Empty nodes make the test fast.
+        # The machine turns off only after it has responded to one more command.
+        stopping=
+        ssh() {
+            if [ "$2" = sudo ]; then stopping=$1; return; fi
+            "$sample/fakes/ssh" "$@" || return
+            if [ "$stopping" ]; then "$sample/fakes/ssh" "$stopping" reboot; stopping=; fi
+        }
+        . "$sample/reboot.sh"
+        test "$(send _emulator/node/$beta | jq .JoinsAt)" = null
+        send '_emulator/history/check/unavailable-at-most?count=1'
+        """, "--strict", "--Simulation:HeartbeatGrace", "10m");
 }

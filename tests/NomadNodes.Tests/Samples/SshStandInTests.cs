@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
@@ -5,7 +6,7 @@ namespace NomadNodes.Tests.Samples;
 
 /// <summary>samples/shell/fakes/ssh, with a nomad that only prints its call.</summary>
 [Trait("Suite", "Full")]
-public sealed class SshStandInTests : IDisposable
+public sealed partial class SshStandInTests : IDisposable
 {
     private static readonly string Setup = $$"""
         set -e
@@ -74,6 +75,17 @@ public sealed class SshStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    public Task Machine_Reboots_AfterItsAgentIsStoppedAsInTheGuide()
+    {
+        var advice = File.ReadLines(Repository.PathOf("docs", "test-a-script.md"))
+            .Single(line => line.Contains("systemctl stop nomad", StringComparison.Ordinal));
+        var calls = CallWithBody().Matches(advice).Select(call => call.Result("send _emulator/node/$$node/$1 -X PUT -d '$2'\n")).ToList();
+
+        Assert.NotEmpty(calls);
+        return _scripts.RunAsync(0, $"{Setup}drain; await\n{string.Concat(calls)}sleep 2m; ssh alpha sudo reboot", "--strict");
+    }
+
+    [ToolsFact("sh", "curl", "jq")]
     public async Task DeadNamesake_IsPassedOver()
     {
         var errors = await _scripts.RunAsync(1, Setup + "ssh alpha sudo reboot; ssh beta sudo reboot", Namesake);
@@ -114,4 +126,7 @@ public sealed class SshStandInTests : IDisposable
 
         Assert.Matches(@"\A(The stand-in for ssh .*\n){9}copied: joined", errors);
     }
+
+    [GeneratedRegex(@"call \[?`(\w+)`.*?`(\{.*?\})`")]
+    private static partial Regex CallWithBody();
 }

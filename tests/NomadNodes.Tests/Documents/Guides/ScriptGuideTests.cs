@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
@@ -20,7 +21,7 @@ public sealed class ScriptGuideTests : IDisposable
     public async Task Sweep_FindsTheBug_AndPassesAfterTheFix()
     {
         var runs = Runs.FindAll(run => run != Hook);
-        Assert.Equal([false, false, true, false, false], runs.Select(run => run.Failure is not null));
+        Assert.Equal([false, false, true, false, false, false, false], runs.Select(run => run.Failure is not null));
         foreach (var run in runs)
         {
             await FollowAsync(FullSuite.IsOn ? run : Only("GET /v1/node/:id#3:error", run));
@@ -28,13 +29,17 @@ public sealed class ScriptGuideTests : IDisposable
     }
 
     [ToolsTheory("sh", "curl", "jq")]
-    [InlineData("sleep 60", "", "Expected at most 1 … unavailable")]
-    [InlineData("3600000000000", "3600", "short-deadline")]
-    [InlineData("api \"node/$id/eligibility\"", "#", "Expected at most 1 … unavailable")]
-    public Task CommandForCi_FailsAWrongScript_EvenWithoutItsSweep(string correct, string wrong, string failure)
+    [InlineData(WholeSweep, "(?s)while responds.*until responds", "until true", "Expected at most 1 … unavailable")]
+    [InlineData(WholeSweep, "3600000000000", "3600", "short-deadline")]
+    [InlineData(WholeSweep, "api .*/eligibility", "#", "Expected at most 1 … unavailable")]
+    [InlineData(WholeSweep, "3600000000000", "-1", "Expected … force")]
+    [InlineData(WholeSweep, "available='.", "available='.Misspelled", "no drain has completed")]
+    [InlineData("StopDelay", "(?s)until [^\n]*\"Drain\".*grep -q false", "sleep 300; until true", "removed-while-running")]
+    [InlineData("BOOT_TIME", "until responds.*\n.*", "sleep 300", "Expected at most 1 … unavailable")]
+    public Task CommandForCi_FailsAWrongScript_EvenWithoutItsSweep(string option, string pattern, string wrong, string failure)
     {
-        var run = Guide.RunsOf("test-a-script.md")[^1];
-        var script = run.Files["reboot.sh"].Replace(correct, wrong, StringComparison.Ordinal);
+        var run = Guide.RunsOf("test-a-script.md").Single(run => run.Command.Contains(option, StringComparison.Ordinal));
+        var script = Regex.Replace(run.Files["reboot.sh"], pattern, wrong);
 
         return FollowAsync(new GuideRun(
             "cp -R ../nomadnodes/samples/shell/fakes .\n" + run.Command.Replace(WholeSweep, "", StringComparison.Ordinal),
@@ -48,7 +53,7 @@ public sealed class ScriptGuideTests : IDisposable
         var only = Only("WRITE /v1/node/:id/drain#1:error", Hook);
         await FollowAsync(FullSuite.IsOn ? Hook : only);
 
-        var careless = Hook.Files["hook.sh"].Replace(">/dev/null", "|| exit 0", StringComparison.Ordinal);
+        var careless = Hook.Files["hook.sh"].Replace("' >/dev/null\n", "' || exit 0\n", StringComparison.Ordinal);
         await FollowAsync(only with
         {
             Files = new Dictionary<string, string>(Hook.Files) { ["hook.sh"] = careless },
@@ -60,7 +65,7 @@ public sealed class ScriptGuideTests : IDisposable
     [Trait("Suite", "Plain")]
     public void Sample_HasTheFinishedFiles()
     {
-        Assert.Equal(3, Runs[^1].Files.Count);
+        Assert.Equal(4, Runs[^1].Files.Count);
         Assert.All(Runs[^1].Files, file =>
             Assert.Equal(file.Value, File.ReadAllText(Repository.PathOf("samples", "shell", file.Key)).ReplaceLineEndings("\n")));
     }
