@@ -53,13 +53,13 @@ public sealed class RebootSampleTests : IDisposable
     public Task SlowShutdownAndBoot_AreAwaited_WhileTheNodeStaysReady() => _scripts.RunAsync(0, Setup + """
         send v1/job/web -X DELETE; sleep 1m # Empty nodes make the test fast.
         # The machine turns off only after it has responded to one more command.
-        stopping=
         ssh() {
-            if [ "$2" = sudo ]; then stopping=$1; return; fi
+            if [ "$2" = sudo ]; then touch stopping; return; fi
             "$sample/fakes/ssh" "$@" || return
-            if [ "$stopping" ]; then "$sample/fakes/ssh" "$stopping" reboot; stopping=; fi
+            if [ -e stopping ]; then "$sample/fakes/ssh" "$1" reboot; rm stopping; fi
         }
         . "$sample/reboot.sh"
+        test ! -e stopping
         test "$(send _emulator/node/$beta | jq .JoinsAt)" = null
         send '_emulator/history/check/unavailable-at-most?count=1'
         """, "--strict", "--Simulation:HeartbeatGrace", "10m");
