@@ -1,7 +1,4 @@
-"""Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only.
-
-Nomad counts a node that is down as empty, although its machine can still run tasks.
-"""
+"""Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only."""
 
 import http.client
 import json
@@ -56,7 +53,7 @@ class Nomad:
         return next((node for node in nodes if node["Status"] != "down"), nodes[0])
 
     def drain(self, name: str, deadline_seconds: int = 3600) -> list[str]:
-        """Drains a node and waits until it is done; gives the names of what then still runs there."""
+        """Drains a node and waits until it is done; gives the names of what may then still run there."""
         return self.drain_by_id(self.node(name)["ID"], deadline_seconds)
 
     def drain_by_id(self, node_id: str, deadline_seconds: int = 3600) -> list[str]:
@@ -70,4 +67,5 @@ class Nomad:
         if node["LastDrain"]["Status"] != "complete":
             raise RuntimeError(f"The drain of {node['Name']} was cancelled.")
         allocs, _ = self.ask("GET", f"/v1/node/{node_id}/allocations")
-        return [alloc["Name"] for alloc in allocs or [] if alloc["ClientStatus"] == "running"]
+        # A machine that has lost contact with Nomad can still run its tasks.
+        return [alloc["Name"] for alloc in allocs or [] if alloc["ClientStatus"] in ("running", "lost", "unknown")]

@@ -49,3 +49,11 @@ def test_a_cancelled_drain_is_an_error(nomad, client):
     nomad.call("POST", f"/v1/node/{node}/drain", {"DrainSpec": None, "MarkEligible": True})
     nomad.run_until(drain.done)
     assert drain.result().match("was cancelled")
+
+
+def test_a_busy_node_that_is_down_is_not_empty(nomad, client):
+    nomad.run_job("web", 1)
+    node = nomad.call("GET", "/v1/job/web/allocations")[0]["NodeID"]
+    nomad.call("PUT", f"/_emulator/node/{node}/status", {"Status": "down"})
+    nomad.advance("1m")
+    assert nomad.run(lambda: client.drain_by_id(node)) == ["web.g[0]"]

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Drains a node and waits until nothing is left on it, with nothing but curl. Works against a real Nomad as well.
-# It stops at the first failed request. Nomad counts a node that is down as empty, although its machine can still run tasks.
+# It stops at the first failed request.
 # usage: NOMAD_ADDR=http://127.0.0.1:4646 ./drain.sh NODE-NAME
 set -eu
 address=${NOMAD_ADDR:-http://127.0.0.1:4646}
@@ -13,7 +13,7 @@ ask() { curl --fail --silent --show-error --max-time 90 "$@"; }
 find_id() {
     # A pipe would hide the exit code of curl.
     nodes=$(ask -G "$address/v1/nodes" --data-urlencode "filter=$1") || exit
-    # Host volumes have an ID too. The field after the node's ID depends on the version of Nomad.
+    # Host volumes have an ID too. The field after the node's ID depends on the build of Nomad.
     printf '%s\n' "$nodes" | sed -En 's/.*"ID":"([^"]*)","(Attributes|LastDrain)".*/\1/p'
 }
 
@@ -43,4 +43,8 @@ wait_while "node/$id" '"Drain":true'
 printf %s "$body" | grep -q '"Status":"complete"' || { echo "$name: the drain was cancelled." >&2; exit 1; }
 # A drain that reaches its deadline ends while tasks still stop.
 wait_while "node/$id/allocations" '"ClientStatus":"(pending|running)"'
+if printf %s "$body" | grep -Eq '"ClientStatus":"(lost|unknown)"'; then
+    echo "$name: Nomad has lost contact with the node, so its tasks may still run." >&2
+    exit 1
+fi
 echo "$name: complete"

@@ -21,6 +21,7 @@ public sealed class UnfinishedDrainTests : IDisposable
     [InlineData("hook.sh", Cancel, 1, "was cancelled")]
     [InlineData("reboot.sh", Cancel, 1, "was cancelled")]
     [InlineData("drain.sh", FailRead, 22, "500")]
+    [InlineData("drain.sh", TakeDown, 1, "may still run")]
     [InlineData("hook.sh", TakeDown, 1, "is not ready")]
     [InlineData("reboot.sh", TakeDown, 1, "is not ready")]
     public async Task Script_Stops_AndSaysWhy(string script, string trouble, int code, string reason)
@@ -38,7 +39,20 @@ public sealed class UnfinishedDrainTests : IDisposable
     public Task Script_WaitsUntilTheTasksHaveStopped(string script, string nextStep) =>
         _scripts.RunAsync(0, $"{WithTrouble(script, Force)}\n{nextStep}", "--strict-hints", "--Simulation:StopDelay", "2m");
 
-    // Nomad: version 1.11 sorts the fields by name.
+    [ToolsTheory("sh", "curl", "jq")]
+    [InlineData("hook.sh")]
+    [InlineData("reboot.sh")]
+    public async Task Script_Stops_IfTheNodeGoesDownWhileItsTasksStop(string script)
+    {
+        var trouble = $$"""{{Force}}; sleep 5; send _emulator/node/$id/silence -X PUT -d '{"Silent": true}'""";
+
+        var errors = await _scripts.RunAsync(
+            1, WithTrouble(script, trouble), "--Simulation:StopDelay", "2m", "--allow", "removed-while-running");
+
+        Assert.Contains("is not ready", errors, StringComparison.Ordinal);
+    }
+
+    // Nomad: a plain build from source sorts the fields by name.
     [ToolsFact("sh", "curl", "jq")]
     public Task DrainScript_ReadsSortedFields() => _scripts.RunAsync(0, $$"""
         curl() { command curl "$@" | jq -cS .; }
