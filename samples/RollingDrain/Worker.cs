@@ -10,6 +10,7 @@ namespace RollingDrain;
 /// <remarks>
 /// It stops with an exception if a drain is cancelled, a busy node is down, or a request gets no response. It retries a server error
 /// for less than a second. It does not check that the other nodes have capacity for the allocations.
+/// A node that is down counts as empty after Nomad has garbage collected its lost allocations.
 /// </remarks>
 /// <param name="nomad">The client for Nomad's API.</param>
 /// <param name="endMachine">Ends the machine of the node with an ID, as a cloud does. It can return before the machine is off.</param>

@@ -2,6 +2,7 @@
 //
 // It stops with an error if a drain is cancelled, or a busy node is down. It does not check that the other nodes have
 // capacity for the allocations. Its requests and waits have no timeout, so give it a context with a deadline.
+// A node that is down counts as empty after Nomad has garbage collected its lost allocations.
 package drainer
 
 import (

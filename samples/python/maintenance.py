@@ -1,4 +1,7 @@
-"""Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only."""
+"""Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only.
+
+A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+"""
 
 import http.client
 import json

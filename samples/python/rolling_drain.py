@@ -1,7 +1,7 @@
 """Retires the nodes of a class from a Nomad cluster: each is drained, ended and purged. Standard library only.
 
 It does not check for spare capacity, and does nothing for an unknown class.
-While any node is ready, it assumes that the machine of a node that is down runs nothing.
+A node that is down counts as empty after Nomad has garbage collected its lost allocations.
 """
 
 import contextlib
@@ -21,9 +21,9 @@ def nodes_of(nomad: Nomad, node_class: str) -> list[Any]:
     return list(nomad.ask("GET", "/v1/nodes", filter=f"NodeClass == {json.dumps(node_class)}")[0])
 
 
-def is_work(alloc: Any) -> bool:
+def is_work(alloc: Any, statuses: tuple[str, ...] = ("pending", "running")) -> bool:
     """A system job can stay on a drained node for ever."""
-    return alloc["Job"]["Type"] in ("service", "batch") and alloc["ClientStatus"] in ("pending", "running")
+    return alloc["Job"]["Type"] in ("service", "batch") and alloc["ClientStatus"] in statuses
 
 
 def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None:
@@ -34,6 +34,8 @@ def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None
         if time.monotonic() > limit:
             raise TimeoutError(f"Allocations still run on {node_id}, {seconds} s after its drain.")
         allocs, index = nomad.ask("GET", path, index=index, wait="60s")
+    if any(is_work(alloc, ("lost", "unknown")) for alloc in allocs or []):
+        raise RuntimeError(f"Nomad has lost contact with {node_id}, whose tasks may still run.")
 
 
 def wait_until_down(nomad: Nomad, node_id: str, seconds: int = 600) -> None:

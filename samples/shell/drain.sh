@@ -1,6 +1,6 @@
 #!/bin/sh
 # Drains a node and waits until nothing is left on it, with nothing but curl. Works against a real Nomad as well.
-# It stops at the first failed request.
+# It stops at the first failed request. A node that is down counts as empty after Nomad has garbage collected its lost allocations.
 # usage: NOMAD_ADDR=http://127.0.0.1:4646 ./drain.sh NODE-NAME
 set -eu
 address=${NOMAD_ADDR:-http://127.0.0.1:4646}

@@ -34,7 +34,7 @@ public sealed class ScriptGuideTests : IDisposable
     [InlineData(WholeSweep, "api .*/eligibility", "#", "Expected at most 1 … unavailable")]
     [InlineData(WholeSweep, "3600000000000", "-1", "Expected … force")]
     [InlineData(WholeSweep, "available='.", "available='.Misspelled", "no drain has completed")]
-    [InlineData("StopDelay", "(?s)until [^\n]*\"Drain\".*grep -q false", "sleep 300; until true", "removed-while-running")]
+    [InlineData("StopDelay", "(?s)until [^\n]*\"Drain\".*still run.\"", "sleep 300", "removed-while-running")]
     [InlineData("BOOT_TIME", "until responds.*\n.*", "sleep 300", "Expected at most 1 … unavailable")]
     public Task CommandForCi_FailsAWrongScript_EvenWithoutItsSweep(string option, string pattern, string wrong, string failure)
     {
