@@ -17,7 +17,8 @@ def test_three_nodes_take_two_cooldowns(nomad):
     nomad.run(lambda: retire_with_cooldown(Nomad(sleep=nomad.sleep), "old", nomad.terminate_by_service, sleep=nomad.sleep))
 
     drains = [change for change in nomad.call("GET", "/_emulator/history")["Changes"] if change["Change"] == "drain-started"]
-    first, second, third = (datetime.fromisoformat(drain["Time"][:19]) for drain in drains)
+    # The retry after a lost response can drain the same node again.
+    first, second, third = {drain["Name"]: datetime.fromisoformat(drain["Time"][:19]) for drain in drains}.values()
     assert min(second - first, third - second) >= timedelta(minutes=5)
     nomad.check("drained-at-most", count=1)
     nomad.check("run-at-least", job="web", count=1)
