@@ -11,7 +11,7 @@ public sealed class ScriptSampleTests
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error");
 
     [ToolsFact("pytest")]
-    public Task Python_Passes() => PassesAsync("python", "13 passed", "-p", "no:cacheprovider");
+    public Task Python_Passes() => PassesAsync("python", "15 passed", "-p", "no:cacheprovider");
 
     [ToolsFact("go")]
     public Task Go_Passes() => PassesAsync("go", "--- PASS: TestThreeNodesTakeTwoCooldowns", "-v");

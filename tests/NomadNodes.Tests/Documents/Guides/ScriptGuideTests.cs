@@ -10,6 +10,9 @@ public sealed class ScriptGuideTests : IDisposable
 {
     private const string WholeSweep = "--sweep --require-all";
 
+    // The whole sweep of reboot.sh needs minutes of processor time, which it shares with the other tests.
+    private static readonly TimeSpan Limit = Command.TestRunnerLimit * 2;
+
     private static readonly List<GuideRun> Runs = ReadRuns();
     private static readonly GuideRun Hook = Runs.Single(run => run.Command.Contains("hook.sh", StringComparison.Ordinal));
 
@@ -24,7 +27,7 @@ public sealed class ScriptGuideTests : IDisposable
         Assert.Equal([false, false, true, false, false, false, false], runs.Select(run => run.Failure is not null));
         foreach (var run in runs)
         {
-            await FollowAsync(FullSuite.IsOn ? run : Only("GET /v1/node/:id#3:error", run));
+            await FollowAsync(FullSuite.IsOn ? InParallel(run) : Only("GET /v1/node/:id#3:error", run));
         }
     }
 
@@ -79,6 +82,9 @@ public sealed class ScriptGuideTests : IDisposable
         return [.. guide, .. reference];
     }
 
+    private static GuideRun InParallel(GuideRun run) =>
+        run with { Command = run.Command.Replace(WholeSweep, $"{WholeSweep} --parallel 3", StringComparison.Ordinal) };
+
     private static GuideRun Only(string name, GuideRun run) =>
         run with { Command = run.Command.Replace(WholeSweep, $"--sweep-only '{name}'", StringComparison.Ordinal) };
 
@@ -91,7 +97,7 @@ public sealed class ScriptGuideTests : IDisposable
 
         var command = run.Command.Replace("../nomadnodes/", $"'{Repository.Root}'/", StringComparison.Ordinal);
         var (code, output) = await Command.RunAsync(
-            Command.TestRunnerLimit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", command);
+            Limit, _directory.Path, UserEnvironment.WithProgram(), "sh", "-ec", command);
 
         run.ShouldHaveEnded(code == 0, output);
     }
