@@ -200,6 +200,19 @@ public sealed class SimulationLoopTests
     }
 
     [Fact]
+    public async Task Advance_NoticesACancellation_HoweverSoonTheWorkOfItsTimeEnds()
+    {
+        await using var bench = await StartAsync();
+        for (var i = 0; i < 200; i++)
+        {
+            using var cancellation = new CancellationTokenSource();
+            bench.Clock.Schedule(Second, cancellation.Cancel);
+
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => bench.Driver.AdvanceAsync(10 * Second, cancellation.Token));
+        }
+    }
+
+    [Fact]
     public async Task Advance_PassesThousandsOfThingsDue()
     {
         var ran = 0;

@@ -117,6 +117,8 @@ internal sealed class ClockDriver(SimulatedClock clock, SimulationLoop loop, Rel
             await SettleAsync(cancellation);
             while (true)
             {
+                // A wait that is already over does not look at the token.
+                cancellation.ThrowIfCancellationRequested();
                 var limit = await clock.Pace.LimitAsync(target, cancellation);
                 if (clock.RunNext(limit, epoch))
                 {
