@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace NomadNodes.Model;
 
 /// <summary>
@@ -20,9 +22,12 @@ internal sealed class SeededRandom(long? seed)
     /// <param name="isReserved">Finds further IDs to avoid.</param>
     public Guid NewId(Func<UuidKey, bool> isReserved)
     {
+        Span<byte> bytes = stackalloc byte[UuidKey.ByteCount];
         if (seed is null)
         {
-            return Guid.NewGuid();
+            // Nomad: an ID has 128 random bits, so most IDs lack the version and the variant of a UUID.
+            RandomNumberGenerator.Fill(bytes);
+            return new Guid(bytes);
         }
 
         UuidKey id;
@@ -32,7 +37,6 @@ internal sealed class SeededRandom(long? seed)
         }
         while (IsTaken(id) || isReserved(id));
 
-        Span<byte> bytes = stackalloc byte[UuidKey.ByteCount];
         id.CopyTo(bytes);
         return new Guid(bytes, bigEndian: true);
     }
@@ -68,7 +72,7 @@ internal sealed class SeededRandom(long? seed)
         public UuidKey Next(ulong seed)
         {
             var high = Mix(Mix(seed ^ index) ^ (ulong)Interlocked.Increment(ref _count));
-            // Version 4, variant 1: a random UUID.
+            // Unlike in Nomad, these IDs have the version 4 and the variant 1. That stays, because users may have written them down.
             return new UuidKey((high & 0xffffffffffff0fff) | 0x4000, (Mix(high) & 0x3fffffffffffffff) | 0x8000000000000000);
         }
     }

@@ -26,6 +26,14 @@ public sealed class SeededRandomTests
     }
 
     [Fact]
+    public void Ids_HaveNoFixedVersionOrVariant_WithoutASeed()
+    {
+        var ids = Ids(new SeededRandom(null), 1_000);
+
+        Assert.Equal((16, 16), (ids.DistinctBy(id => id.Version).Count(), ids.DistinctBy(id => id.Variant).Count()));
+    }
+
+    [Fact]
     public void Sequence_BeginsAgain_AndAnotherOneForEveryIndex()
     {
         var random = new SeededRandom(42);
