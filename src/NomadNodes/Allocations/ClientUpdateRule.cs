@@ -14,8 +14,10 @@ internal static class ClientUpdateRule
         var changed = alloc with
         {
             ClientStatus = update.ClientStatus,
-            ClientDescription = update.Description,
-            TaskStates = update.TaskStates ?? StatesOf(alloc, update.ClientStatus),
+            ClientDescription = update.TaskStates is null && HasStarted(alloc)
+                ? ClientTasks.DescriptionOf(update.ClientStatus)
+                : update.Description,
+            TaskStates = update.TaskStates ?? StatesOf(alloc, update.ClientStatus, now),
             DeploymentStatus = HealthOf(alloc.DeploymentStatus, update, index),
             NetworkStatus = update.NetworkStatus ?? alloc.NetworkStatus,
             ModifyIndex = index,
@@ -39,7 +41,10 @@ internal static class ClientUpdateRule
         return (known ?? new AllocDeploymentStatus()) with { Healthy = update.Healthy, Timestamp = update.Time, ModifyIndex = index };
     }
 
-    private static IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc, string status)
+    private static bool HasStarted(Allocation alloc) => alloc.TaskStates?.Values.Any(static task => !task.StartedAt.IsZero) == true;
+
+    /// <summary>Derives the states from the status. Each task keeps its history, and exits if it had started and has to end.</summary>
+    private static IReadOnlyDictionary<string, TaskState>? StatesOf(Allocation alloc, string status, Timestamp now)
     {
         var state = status switch
         {
@@ -53,9 +58,15 @@ internal static class ClientUpdateRule
             return alloc.TaskStates;
         }
 
+        var hasFailed = status == AllocClientStatus.Failed;
         return tasks.ToDictionary(
             task => task.Name,
-            _ => new TaskState { State = state, Failed = status == AllocClientStatus.Failed },
+            task => (alloc.TaskStates?.GetValueOrDefault(task.Name) ?? new TaskState()) switch
+            {
+                { State: ClientTasks.Dead } ended => ended,
+                { StartedAt.IsZero: false } started when state == ClientTasks.Dead => started.Exit(hasFailed ? 1 : 0, now),
+                var known => known with { State = state, Failed = hasFailed },
+            },
             StringComparer.Ordinal);
     }
 }

@@ -49,6 +49,39 @@ public sealed class ClientUpdateRuleTests
         Assert.Same(running.TaskStates, Apply(running, AllocClientStatus.Lost).TaskStates);
     }
 
+    [Theory]
+    [InlineData(AllocClientStatus.Failed, "Failed tasks", 1)]
+    [InlineData(AllocClientStatus.Complete, "All tasks have completed", 0)]
+    public void Apply_EndsAStartedTask_AndKeepsItsHistory(string status, string description, int exitCode)
+    {
+        var start = Now.AddNanoseconds(-60_000_000_000);
+        var (started, waiting) = (ClientTasks.Received(start).Start(start), ClientTasks.Received(start));
+
+        var ended = Apply(WithTasks(started, waiting), status);
+
+        var (main, side) = (ended.TaskStates!["t"], ended.TaskStates["side"]);
+        Assert.Equal(description, ended.ClientDescription);
+        Assert.Equal(("dead", exitCode != 0, start, Now), (main.State, main.Failed, main.StartedAt, main.FinishedAt));
+        Assert.Equal(started.Events!, main.Events!.SkipLast(1));
+        Assert.Equal(("Terminated", exitCode), (main.Events![^1].Type, main.Events[^1].ExitCode));
+        Assert.Equal(waiting with { State = "dead", Failed = exitCode != 0 }, side);
+    }
+
+    [Theory]
+    [InlineData(AllocClientStatus.Running)]
+    [InlineData(AllocClientStatus.Failed)]
+    public void Apply_KeepsATaskThatHasEnded_AndTheStartOfTheOthers(string status)
+    {
+        var start = Now.AddNanoseconds(-60_000_000_000);
+        var started = ClientTasks.Received(start).Start(start);
+        var ended = started.Exit(0, start);
+
+        var states = Apply(WithTasks(started, ended), status).TaskStates!;
+
+        Assert.Equal(start, states["t"].StartedAt);
+        Assert.Same(ended, states["side"]);
+    }
+
     [Fact]
     public void Apply_TakesTheTasks_IfTheReportHasThem()
     {
@@ -89,6 +122,12 @@ public sealed class ClientUpdateRuleTests
         Assert.Equal(("", ""), (known.ClientDescription, known.FollowupEvalID));
         Assert.Equal("f", Apply(Placed with { FollowupEvalID = "f" }, AllocClientStatus.Failed).FollowupEvalID);
     }
+
+    private static Allocation WithTasks(TaskState main, TaskState side) => Placed with
+    {
+        ClientStatus = AllocClientStatus.Running,
+        TaskStates = new Dictionary<string, TaskState> { ["t"] = main, ["side"] = side },
+    };
 
     private static Allocation Apply(Allocation alloc, string status, bool? healthy = null) =>
         ClientUpdateRule.Apply(alloc, new ClientUpdate("a", status, healthy), 20, Now);
