@@ -22,7 +22,9 @@ public sealed class ClusterOptions
     /// <summary>Gets or sets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition? Edition { get; set; }
 
-    /// <summary>Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c>.</summary>
+    /// <summary>
+    /// Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c> or <c>2.0-linux</c>.
+    /// </summary>
     public string? NomadVersion { get; set; }
 
     /// <summary>Gets or sets whether requests require ACL tokens. If so, the cluster is bootstrapped and has a management token.</summary>

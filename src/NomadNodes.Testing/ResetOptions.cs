@@ -20,6 +20,8 @@ public sealed class ResetOptions
     /// <summary>Gets or sets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
     public Edition? Edition { get; set; }
 
-    /// <summary>Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c>.</summary>
+    /// <summary>
+    /// Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c> or <c>2.0-linux</c>.
+    /// </summary>
     public string? NomadVersion { get; set; }
 }

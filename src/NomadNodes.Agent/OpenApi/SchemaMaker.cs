@@ -106,12 +106,12 @@ internal sealed class SchemaMaker(OpenApiDocument document)
         return new OpenApiSchemaReference(name, document);
     }
 
-    /// <summary>A stub always has all of its members.</summary>
+    /// <summary>A stub has all of its members, except for the nulls that Nomad for Linux leaves out.</summary>
     private OpenApiSchema Stub(Type type) => new()
     {
         Type = JsonSchemaType.Object,
         Properties = type.GetProperties().ToDictionary(property => property.Name, property => Value(property, null, Record)),
-        Required = type.GetProperties().Select(property => property.Name).ToHashSet(),
+        Required = Required(type, type.GetProperties().Select(property => property.Name)),
     };
 
     /// <summary>A record as the server writes it.</summary>
@@ -130,8 +130,11 @@ internal sealed class SchemaMaker(OpenApiDocument document)
             var schema = type.GetProperty(member.Key) is { } own ? Value(own, member.Value, Record) : ExampleSchema.Of(member.Value);
             return least.Exists(one => one.TryGetPropertyValue(member.Key, out var value) && value is null) ? OrNull(schema) : schema;
         }),
-        Required = least[^1].Select(member => member.Key).Where(name => least.TrueForAll(one => one.ContainsKey(name))).ToHashSet(),
+        Required = Required(type, least[^1].Select(member => member.Key).Where(name => least.TrueForAll(one => one.ContainsKey(name)))),
     };
+
+    private static HashSet<string> Required(Type type, IEnumerable<string> written) =>
+        [.. written.Where(name => !LinuxJson.OmitsNull(type, name))];
 
     /// <summary>Creates the schema of a type in requests. No member is required, because all have defaults.</summary>
     private OpenApiSchemaReference Sent(Type type) =>

@@ -33,4 +33,8 @@ public readonly struct Outcome<T>
 /// <summary>An error response: the status code and the exact plain text of the body. No newline is added.</summary>
 /// <param name="Status">The status code, from 400 to 599.</param>
 /// <param name="Text">The text that a real server writes. It can be empty.</param>
-public sealed record ApiError(int Status, string Text);
+public sealed record ApiError(int Status, string Text)
+{
+    /// <summary>Gets whether the text is the JSON of a record, in the same form as in a successful response.</summary>
+    internal bool IsRecord { get; init; }
+}

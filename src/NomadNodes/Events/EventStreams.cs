@@ -57,6 +57,7 @@ internal sealed class EventStreams(StateStore store, Callers callers, CurrentMod
         return new EventStream(follower, filter, access, version)
         {
             Heartbeats = heartbeats.Repeat(FollowerPulse.HeartbeatInterval, follower.Beat),
+            HasLinuxJson = mode.Value.Version.HasLinuxJson,
         };
     }
 

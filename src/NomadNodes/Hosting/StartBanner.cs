@@ -32,9 +32,15 @@ public static class StartBanner
                 .Select((variable, index) => $"  {(index == 0 ? "clients" : ""),-7}  {variable.Key}={variable.Value}"));
         }
 
-        if (EmulatedVersion.Parse(settings.NomadVersion) is { Api: not ApiVersion.Default } older)
+        var version = EmulatedVersion.Parse(settings.NomadVersion);
+        if (version is { Api: not ApiVersion.Default })
         {
-            lines.Add($"  version  Nomad {older.Label} for nodes, node pools and scheduling, and in part for jobs and event streams");
+            lines.Add($"  version  Nomad {version.Label} for nodes, node pools and scheduling, and in part for jobs and event streams");
+        }
+
+        if (version is { HasLinuxJson: true })
+        {
+            lines.Add("  JSON     as Nomad for Linux sends it: with sorted fields, and without some nulls");
         }
 
         if (FindWarning(settings) is { } warning)

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using NomadNodes.Errors;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Http;
@@ -26,9 +27,13 @@ internal static class ResponseWriter
     {
         error = ServerCall.Current?.Relay(error) ?? error;
         context.Response.StatusCode = error.Status;
-        return ReferenceEquals(error, RequestErrors.NoResponse)
-            ? OlderRequest.CloseConnectionAsync(context)
-            : WriteAsync(context, PlainText, RawText.Bytes(error.Text));
+        if (ReferenceEquals(error, RequestErrors.NoResponse))
+        {
+            return OlderRequest.CloseConnectionAsync(context);
+        }
+
+        var text = RawText.Bytes(error.Text);
+        return WriteAsync(context, PlainText, error.IsRecord && HasLinuxJson(context) ? LinuxJson.Of(text) : text);
     }
 
     /// <summary>
@@ -57,7 +62,7 @@ internal static class ResponseWriter
 
     /// <summary>Writes the JSON of a row.</summary>
     internal static Task WriteObjectAsync(HttpContext context, IStoredObject row, bool pretty) =>
-        !pretty && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding
+        CodingOfKeptBlocks(context, pretty) is not ContentCoding.None and var coding
             ? WriteBlocksAsync(context, new SingleBlock(row.Compressed, coding), coding)
             : WriteJsonAsync(context, row.Full, pretty);
 
@@ -69,9 +74,7 @@ internal static class ResponseWriter
     /// <param name="pretty">Whether to indent the array.</param>
     internal static Task WriteJsonListAsync(HttpContext context, IReadOnlyList<ReadOnlyMemory<byte>> slices, bool pretty)
     {
-        if (!pretty
-            && slices is ICompressedPieces blocks
-            && ContentCodings.WantedBy(context.Request) is not ContentCoding.None and var coding)
+        if (slices is ICompressedPieces blocks && CodingOfKeptBlocks(context, pretty) is not ContentCoding.None and var coding)
         {
             return WriteBlocksAsync(context, new JoinedBlocks(blocks, coding), coding);
         }
@@ -96,8 +99,25 @@ internal static class ResponseWriter
         where TBody : IBody
     {
         context.Response.Headers.ContentType = Json;
-        return pretty ? WriteIndentedAsync(context, body) : BodySender.SendAsync(context, body);
+        return HasLinuxJson(context) ? SendForLinuxAsync(context, body, pretty) : SendAsync(context, body, pretty);
     }
+
+    private static bool HasLinuxJson(HttpContext context) => context.Features.Get<CurrentMode>() is { Value.Version.HasLinuxJson: true };
+
+    private static async Task SendForLinuxAsync<TBody>(HttpContext context, TBody body, bool pretty)
+        where TBody : IBody
+    {
+        using var converted = new PooledBuffer();
+        LinuxJson.Write(body, converted);
+        await SendAsync(context, converted, pretty);
+    }
+
+    private static Task SendAsync<TBody>(HttpContext context, TBody body, bool pretty)
+        where TBody : IBody => pretty ? WriteIndentedAsync(context, body) : BodySender.SendAsync(context, body);
+
+    // Rows and lists keep compressed blocks only of their compact JSON in the default form.
+    private static ContentCoding CodingOfKeptBlocks(HttpContext context, bool pretty) =>
+        pretty || HasLinuxJson(context) ? ContentCoding.None : ContentCodings.WantedBy(context.Request);
 
     private static Task WriteBlocksAsync<TBody>(HttpContext context, TBody blocks, ContentCoding coding)
         where TBody : IBody

@@ -48,7 +48,7 @@ public sealed record ServerSettings
     /// <summary>
     /// Gets the version of Nomad that nodes, node pools and scheduling follow: <c>1.6</c>, <c>1.7</c>, <c>1.9</c>, <c>1.11</c>,
     /// <c>2.0</c> (the default), or a full version of one of them, such as <c>1.9.7</c>. Fields, filters and redirects follow it only for
-    /// nodes and node pools.
+    /// nodes and node pools. With the suffix <c>-linux</c>, as in <c>2.0-linux</c>, all JSON has the form of that release for Linux.
     /// </summary>
     public string NomadVersion { get; init; } = EmulatedVersion.DefaultText;
 

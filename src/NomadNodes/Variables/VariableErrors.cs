@@ -34,7 +34,7 @@ internal static class VariableErrors
     public static readonly ApiError TooLarge = Rejected("variables are limited to 64KiB in total size");
 
     /// <summary>Nomad: the text is the JSON of the variable.</summary>
-    public static ApiError Conflict(Variable stored) => new(409, Encoding.UTF8.GetString(WireBytes.Of(stored)));
+    public static ApiError Conflict(Variable stored) => new(409, Encoding.UTF8.GetString(WireBytes.Of(stored))) { IsRecord = true };
 
     public static ApiError BadCheckIndex(string reason) => new(400, "can not parse cas: " + reason);
 

@@ -39,11 +39,13 @@ public sealed class DescribedResponsesTests
         AssertNone(Directory.EnumerateFiles(Path.Combine(Recordings, folder), "*.json").SelectMany(CheckRecording));
 
     [Theory]
-    [InlineData("demo")]
-    [InlineData("empty")]
-    public async Task Reads_AreDescribed(string seed)
+    [InlineData("demo", "2.0")]
+    [InlineData("demo", "2.0-linux")]
+    [InlineData("empty", "2.0")]
+    public async Task Reads_AreDescribed(string seed, string version)
     {
-        await using var server = await TestServer.StartAsync(settings => TestServer.WithoutSimulation(settings) with { Seed = seed });
+        await using var server = await TestServer.StartAsync(
+            settings => TestServer.WithoutSimulation(settings) with { Seed = seed, NomadVersion = version });
         using var client = new HttpClient { BaseAddress = server.Address };
         var templates = CheckedInDocument.Root.GetProperty("paths").EnumerateObject()
             .Where(path => path.Value.TryGetProperty("get", out _) && !Waiting.Any(path.Name.Contains))
@@ -83,12 +85,6 @@ public sealed class DescribedResponsesTests
     private static IEnumerable<string> CheckRecording(string file)
     {
         var recording = JsonSerializer.Deserialize<JsonElement>(File.ReadAllBytes(file));
-        // A plain build leaves out nulls that a release sends.
-        if (recording.TryGetProperty("server", out var server) && Text(server, "build") == "plain")
-        {
-            yield break;
-        }
-
         Dictionary<string, JsonElement> requests = [];
         foreach (var step in recording.GetProperty("steps").EnumerateArray())
         {

@@ -52,7 +52,7 @@ public sealed class UnfinishedDrainTests : IDisposable
         Assert.Contains("is not ready", errors, StringComparison.Ordinal);
     }
 
-    // Nomad: a plain build from source sorts the fields by name.
+    // Nomad: the newer releases for Linux sort the fields by name.
     [ToolsFact("sh", "curl", "jq")]
     public Task DrainScript_ReadsSortedFields() => _scripts.RunAsync(0, $$"""
         curl() { command curl "$@" | jq -cS .; }

@@ -10,12 +10,16 @@ namespace NomadNodes.Tests.Versions;
 public sealed class VersionSettingTests
 {
     private const string NoRecordings = "is not supported, because there are no recordings of it. Use a neighbour:";
-    private const string NotOneOf = "is not one of 1.6, 1.7, 1.9, 1.11, 2.0, or a full version of one of them such as 1.9.7.";
+    private const string NotOneOf =
+        "is not one of 1.6, 1.7, 1.9, 1.11, 2.0, or a full version of one of them such as 1.9.7. Each can end with -linux.";
 
     [Theory]
     [InlineData("1.8", NoRecordings + " 1.7 or 1.9.")]
     [InlineData("1.8.0", NoRecordings + " 1.7 or 1.9.")]
     [InlineData("1.10.5", NoRecordings + " 1.9 or 1.11.")]
+    [InlineData("1.10-linux", NoRecordings + " 1.9-linux or 1.11-linux.")]
+    [InlineData("2.0-windows", NotOneOf)]
+    [InlineData("-linux", NotOneOf)]
     [InlineData("1.5", NotOneOf)]
     [InlineData("2.1", NotOneOf)]
     [InlineData("2", NotOneOf)]
@@ -36,6 +40,9 @@ public sealed class VersionSettingTests
     [InlineData(null, null, "2.0.6-dev", "2.0.6", false)]
     [InlineData("", "", "2.0.6-dev", "2.0.6", false)]
     [InlineData("2.0.1", null, "2.0.1", "2.0.1", false)]
+    [InlineData("2.0-linux", null, "2.0.6-dev", "2.0.6", false)]
+    [InlineData("1.11.3-Linux", null, "1.11.3", "1.11.3", false)]
+    [InlineData("1.9.7+ent-linux", null, "1.9.7+ent", "1.9.7", true)]
     [InlineData("1.9", null, "1.9.7", "1.9.7", true)]
     [InlineData("v1.7.2+ent", null, "1.7.2+ent", "1.7.2", true)]
     [InlineData("1.9", "2.0.6-dev", "2.0.6-dev", "2.0.6", true)]

@@ -15,7 +15,7 @@ internal static class OperatorErrors
         new(400, "Removing a peer by address is not supported in the current raft protocol version");
 
     /// <param name="report">The health of the servers as JSON. Nomad: it is sent as plain text.</param>
-    public static ApiError Unhealthy(string report) => new(429, report);
+    public static ApiError Unhealthy(string report) => new(429, report) { IsRecord = true };
 
     public static ApiError SchedulerUnreadable(ApiError error) => new(400, "Error parsing scheduler config: " + error.Text);
 

@@ -26,6 +26,8 @@ internal sealed class GoPathMiddleware(RequestCounters counters, CurrentMode mod
             }
 
             ResponseWriter.Prepare(context.Response);
+            // The writer reads the form of JSON from it, because a reset can change that while a query waits.
+            context.Features.Set(mode);
             if (mode.ApiVersion is not ApiVersion.Default and var version)
             {
                 next = OlderRequest.Begin(context, version, next);

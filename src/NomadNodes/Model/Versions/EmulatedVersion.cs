@@ -1,25 +1,36 @@
 namespace NomadNodes.Model;
 
 /// <summary>A valid value of the setting NomadVersion.</summary>
-/// <param name="Text">The value, such as <c>1.9</c> or <c>1.9.3</c>.</param>
+/// <param name="Text">The value, such as <c>1.9</c>, <c>1.9.3</c> or <c>2.0-linux</c>.</param>
 /// <param name="Api">The version for <see cref="VersionRules"/>.</param>
 /// <param name="Label">The full version that the agent reports.</param>
 internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label)
 {
     public const string DefaultText = "2.0";
 
+    private const string LinuxSuffix = "-linux";
+
     public static EmulatedVersion Default { get; } = new(DefaultText, ApiVersion.Default, NomadVersion.Text);
 
     /// <summary>Gets the first two numbers of each supported version, oldest first.</summary>
     public static IEnumerable<string> Names => VersionRules.Columns.Select(static column => NameOf(Recorded(column.Release)));
 
+    /// <summary>Gets whether JSON has sorted members and lacks some nulls, as that of the version's release for Linux does.</summary>
+    public bool HasLinuxJson { get; private init; }
+
     /// <summary>Returns null if the text is not a supported version.</summary>
     public static EmulatedVersion? Parse(string text) => text == DefaultText ? Default : Find(text);
 
     /// <summary>Explains why a text is not a supported version.</summary>
-    public static string ErrorFor(string text) => NeighboursOf(text) is var (older, newer)
-        ? $"NomadVersion: '{text}' is not supported, because there are no recordings of it. Use a neighbour: {older} or {newer}."
-        : $"NomadVersion: '{text}' is not one of {string.Join(", ", Names)}, or a full version of one of them such as 1.9.7.";
+    public static string ErrorFor(string text)
+    {
+        var (number, suffix) = Split(text);
+        return NeighboursOf(number) is var (older, newer)
+            ? $"NomadVersion: '{text}' is not supported, because there are no recordings of it. "
+                + $"Use a neighbour: {older}{suffix} or {newer}{suffix}."
+            : $"NomadVersion: '{text}' is not one of {string.Join(", ", Names)}, or a full version of one of them such as 1.9.7. "
+                + $"Each can end with {LinuxSuffix}.";
+    }
 
     /// <summary>Gets the supported versions before and after one that is not supported, or null if it is not between two.</summary>
     public static (string Older, string Newer)? NeighboursOf(string text)
@@ -36,7 +47,8 @@ internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label
 
     private static EmulatedVersion? Find(string text)
     {
-        if (Read(text) is not { } version)
+        var (number, suffix) = Split(text);
+        if (Read(number) is not { } version)
         {
             return null;
         }
@@ -45,12 +57,19 @@ internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label
         {
             if (NameOf(Recorded(release)) == NameOf(version))
             {
-                return new(text, api, version.GivenSegments == 2 ? release : text.TrimStart('v'));
+                return new(text, api, version.GivenSegments == 2 ? release : number.TrimStart('v'))
+                {
+                    HasLinuxJson = suffix.Length > 0 && !api.Has(VersionRules.LinuxHasTheJsonOfOtherSystems),
+                };
             }
         }
 
         return null;
     }
+
+    // Letter case is ignored, because 1.11.3-Linux would otherwise pass as a prerelease with the default form.
+    private static (string Number, string Suffix) Split(string text) =>
+        text.EndsWith(LinuxSuffix, StringComparison.OrdinalIgnoreCase) ? (text[..^LinuxSuffix.Length], LinuxSuffix) : (text, "");
 
     private static SoftwareVersion? Read(string text) =>
         SoftwareVersion.Parse(text, strict: true) is ({ GivenSegments: 3 } or { GivenSegments: 2, IsPrerelease: false }) and var version
