@@ -4,6 +4,7 @@ using NomadNodes.Conformance.Scenarios;
 namespace NomadNodes.Conformance;
 
 /// <summary>The server must respond to every recorded request as the real one did.</summary>
+[Collection(ServerUnderTest.SharedByReplays)]
 public sealed class RecordedConversationsTests(Replays replays) : IClassFixture<Replays>
 {
     public static TheoryData<string> Recordings => [.. RecordingFiles.All.Concat(RecordingFiles.OfOlderVersions).Select(one => one.Id)];

@@ -23,6 +23,8 @@ from real_server import RealServer, merge, new_server, require_real_nomad
 
 # The version whose recordings are in the folder "recordings".
 DEFAULT_VERSION = "2.0"
+# From this version on, NomadNodes has the form of a plain build with the suffix -linux.
+FIRST_PLAIN_VERSION = (1, 11)
 
 
 @contextlib.contextmanager
@@ -39,7 +41,7 @@ def new_cluster(scenario: dict[str, Any]) -> Iterator[tuple[RealServer, NodeAgen
 
 
 def is_plain_build() -> bool:
-    """A plain build sorts the members of a node pool. A release begins with Name."""
+    """A plain build sorts the members of a node pool. Other builds begin with Name."""
     with new_server({}) as server:
         members = list(json.loads(send(server.port, Request("GET", "/v1/node/pool/default")).body))
     return members == sorted(members)
@@ -73,9 +75,9 @@ def record(file: pathlib.Path, version: str, is_plain: bool) -> None:
     file.write_text(text + "\n", "utf-8", newline="\n")
 
 
-def replay_on_nomad(file: pathlib.Path) -> list[str]:
+def replay_on_nomad(file: pathlib.Path, on_linux: bool) -> list[str]:
     with new_cluster(json.loads(file.read_text("utf-8"))) as (server, agents), proxy_url(server.port, agents) as url:
-        return replay.find_differences(file, url)
+        return replay.find_differences(file, on_linux, url)
 
 
 def report(file: pathlib.Path, server_name: str, differences: list[str]) -> bool:
@@ -91,16 +93,18 @@ def main() -> int:
     options = parser.parse_args()
     version = require_real_nomad()
     is_plain = not options.check and is_plain_build()
+    on_linux = is_plain and tuple(map(int, version.split(".")[:2])) >= FIRST_PLAIN_VERSION
     if not options.no_build:
         replay.build()
 
     def passes(file: pathlib.Path) -> bool:
         check_place(file, None if options.check else version)
         if options.check:
-            return report(file, f"Nomad {version}", replay_on_nomad(file))
+            return report(file, f"Nomad {version}", replay_on_nomad(file, on_linux))
         record(file, version, is_plain)
         print(f"{replay.id_of(file)}: recorded", flush=True)
-        return report(file, f"Nomad {version}", replay_on_nomad(file)) and report(file, "NomadNodes", replay.find_differences(file))
+        is_repeatable = report(file, f"Nomad {version}", replay_on_nomad(file, on_linux))
+        return is_repeatable and report(file, "NomadNodes", replay.find_differences(file, on_linux))
 
     failed = 0
     for file in options.files:

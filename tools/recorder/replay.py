@@ -23,9 +23,10 @@ def id_of(recording: pathlib.Path) -> str:
     return f"{recording.parent.name}/{recording.stem}"
 
 
-def find_differences(recording: pathlib.Path, url: str = "") -> list[str]:
+def find_differences(recording: pathlib.Path, on_linux: bool, url: str = "") -> list[str]:
     """Replays the recording on the server at the URL. Without a URL, the replay starts NomadNodes."""
-    selection = f'FullyQualifiedName~RecordedConversationsTests&DisplayName~"{id_of(recording)[:LONGEST_ID]}"'
+    tests = "LinuxConversationsTests" if on_linux else "RecordedConversationsTests"
+    selection = f'FullyQualifiedName~{tests}&DisplayName~"{id_of(recording)[:LONGEST_ID]}"'
     with tempfile.TemporaryDirectory() as folder:
         report = pathlib.Path(folder, "results.trx")
         run = subprocess.run(

@@ -10,12 +10,14 @@ internal sealed class ResponseComparer
 {
     private readonly IndexOrder _indexes;
     private readonly TextComparer _texts;
-    private readonly bool _isPlain;
+    private readonly bool _meetsOtherForm;
 
     /// <summary>Reads the IDs that the scenario chooses itself (<see cref="Recording.Inputs"/>).</summary>
-    public ResponseComparer(string inputs, bool isPlain = false)
+    /// <param name="inputs">The inputs of the scenario.</param>
+    /// <param name="meetsOtherForm">The value of <see cref="Recording.MeetsOtherForm"/>.</param>
+    public ResponseComparer(string inputs, bool meetsOtherForm = false)
     {
-        _isPlain = isPlain;
+        _meetsOtherForm = meetsOtherForm;
         _indexes = new IndexOrder(Problems);
         _texts = new TextComparer(Problems, inputs);
     }
@@ -94,7 +96,7 @@ internal sealed class ResponseComparer
             return;
         }
 
-        var values = new ValueComparer(Problems, _indexes, _texts, loose, _isPlain);
+        var values = new ValueComparer(Problems, _indexes, _texts, loose, _meetsOtherForm);
         values.Compare(where + " ", "", loose.Shape ? JsonShape.Of(want) : want, loose.Shape ? JsonShape.Of(got) : got);
         if (loose.IsNone ? !JsonLayout.Same(recorded, seen) : !JsonLayout.Alike(recorded, seen))
         {

@@ -28,11 +28,12 @@ internal static partial class Rules
         "Truncations", "Meta", "Scores", "Tags", "Details", "DesiredTGUpdates", "QueuedAllocations", "FailedTGAllocs",
         "ClassEligibility", "ClassFiltered", "ClassExhausted", "ConstraintFiltered", "DimensionExhausted", "NodesAvailable",
         "ResourcesExhausted", "Summary", "TaskStates", "Tasks", "TaskResources", "Config", "Env", "Static", "Dynamic", "Claims", "stats",
-        "nomad", "raft", "runtime", "serf", "client", "config", "TaskEvents", "Options", "Devices", "NetworkStatus");
+        "nomad", "raft", "runtime", "serf", "client", "config", "TaskEvents", "Options", "Devices", "NetworkStatus", "Target");
 
     /// <summary>Members that a plain build leaves out if they are null.</summary>
     public static bool IsLeftOutByPlainBuilds(string key) =>
-        key is "Attributes" or "NodeResources" or "ReservedResources" or "Meta" or "ControllerInfo" or "NodeInfo" or "AllocatedResources";
+        key is "Attributes" or "NodeResources" or "ReservedResources" or "Meta" or "ControllerInfo" or "NodeInfo" or "AllocatedResources"
+            or "Lock" or "Items";
 
     /// <summary>Times: only zero or not counts.</summary>
     public static bool IsTime(string key) => TimeNumbers.Contains(key);

@@ -1,7 +1,7 @@
 namespace NomadNodes.Conformance.Comparison;
 
 /// <summary>Compares two JSON values of one response.</summary>
-internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextComparer texts, Looseness loose, bool isPlain)
+internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextComparer texts, Looseness loose, bool meetsOtherForm)
 {
     private readonly ItemOrder _order = new(texts, loose);
 
@@ -49,7 +49,7 @@ internal sealed class ValueComparer(Problems problems, IndexOrder indexes, TextC
     {
         var wanted = ByName(want);
         var seen = ByName(got);
-        if (isPlain)
+        if (meetsOtherForm)
         {
             seen = seen
                 .Where(one => wanted.ContainsKey(one.Key) || one.Value.Kind != JsonKind.Null || !Rules.IsLeftOutByPlainBuilds(one.Key))

@@ -33,7 +33,7 @@ internal sealed class Scenario
         _time = server.Time;
         _watches = new Watches(server.Cluster);
         _driver = new EmulatorDriver(_client, stop);
-        _comparer = new ResponseComparer(recording.Inputs, recording.IsPlain);
+        _comparer = new ResponseComparer(recording.Inputs, recording.MeetsOtherForm);
         _stop = stop;
     }
 

@@ -10,6 +10,9 @@ namespace NomadNodes.Conformance.Replay;
 /// </summary>
 internal sealed class ServerUnderTest(Uri address, IAsyncDisposable? owned = null) : IAsyncDisposable
 {
+    /// <summary>The collection of the tests that reset an external server, and so must run one after another.</summary>
+    public const string SharedByReplays = "Replays";
+
     private const string UrlVariable = "CONFORMANCE_URL";
 
     /// <summary>Null unless the scenarios are to run against a server elsewhere, one at a time.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using NomadNodes.Model;
 
 namespace NomadNodes.Conformance.Scenarios;
 
@@ -14,11 +15,20 @@ internal sealed record Recording(string Id, string Name, bool Acl, IReadOnlyList
     /// <summary>Gets the version of the recorded server, or null for the default one.</summary>
     public string? Version { get; init; }
 
-    /// <summary>Gets whether the server was a plain build, which sorts members and leaves out some nulls, unlike a release.</summary>
+    /// <summary>
+    /// Gets whether the server was a plain build, which sorts members and leaves out some nulls. The releases for Linux are plain builds
+    /// from 1.10.1 on.
+    /// </summary>
     public bool IsPlain { get; init; }
+
+    /// <summary>Gets whether the replay meets the default form of JSON, although the recording has the plain one.</summary>
+    public bool MeetsOtherForm => IsPlain && EmulatedVersion.Parse(Version ?? EmulatedVersion.DefaultText) is not { HasLinuxJson: true };
 
     /// <summary>The least time that a replay takes, by the waits it prescribes.</summary>
     public TimeSpan Waits => Steps.Aggregate(TimeSpan.Zero, (sum, step) => sum + WaitOf(step));
+
+    /// <summary>Returns the recording for a replay against the release of its version for Linux.</summary>
+    public Recording OnLinux() => this with { Version = (Version ?? EmulatedVersion.DefaultText) + "-linux" };
 
     public static Recording Read(string file)
     {

@@ -146,9 +146,9 @@ public sealed class ResponseComparerTests
     [InlineData("""{"A":1,"Meta":null}""", """{"A":1}""", false)]
     [InlineData("Permission denied", "Permission denied", true)]
     [InlineData("Permission denied", "{}", false)]
-    public void PlainBuild_DiffersOnlyInOrderAndSomeNulls(string recorded, string seen, bool alike)
+    public void OtherForm_DiffersOnlyInOrderAndSomeNulls(string recorded, string seen, bool alike)
     {
-        var comparer = new ResponseComparer("", isPlain: true);
+        var comparer = new ResponseComparer("", meetsOtherForm: true);
         comparer.Compare("x", Json(recorded), Json(seen), Looseness.None);
         Assert.Equal(alike, comparer.Problems.Lines.Count == 0);
     }
