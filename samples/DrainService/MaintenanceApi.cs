@@ -7,7 +7,7 @@ namespace DrainService;
 /// <remarks>
 /// Only the state "empty" means that the machine can be turned off. With ACLs, the token needs read-job in every namespace, because Nomad
 /// hides the other allocations. If Nomad does not respond, a request fails with status 500 after six minutes.
-/// A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+/// The service can report a busy machine as empty if its node is down, because Nomad eventually garbage collects the lost allocations.
 /// </remarks>
 internal static class MaintenanceApi
 {

@@ -57,6 +57,25 @@ public sealed class KeeperOutageTests
     }
 
     [Fact]
+    public async Task ReturningNode_KeepsItsMachine()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await using var fleet = new TestFleet(nomad);
+        var machines = await LaunchBusyMachinesAsync(nomad, fleet);
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(10));
+        var node = (await nomad.Nodes.ListAsync())[0];
+
+        // Only one round sees the node initializing.
+        await nomad.Nodes.SetStatusAsync(node.ID, "initializing");
+        var keeper = fleet.StartKeeper();
+        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromSeconds(1));
+        await nomad.Nodes.SetStatusAsync(node.ID, "ready");
+        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromMinutes(1));
+
+        Assert.Equivalent(machines, await fleet.ListAsync(), strict: true);
+    }
+
+    [Fact]
     public async Task NetworkOutage_PurgesNoForeignNode()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

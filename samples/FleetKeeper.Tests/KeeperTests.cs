@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Testing;
 
@@ -85,7 +86,7 @@ public sealed class KeeperTests
         await nomad.Clock.RunForAsync(keeper, TimeSpan.FromMinutes(10));
         Assert.Contains(stuck, await fleet.ListAsync());
 
-        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromSeconds(30));
+        await nomad.Clock.RunForAsync(keeper, TimeSpan.FromMinutes(1));
         Assert.DoesNotContain(stuck, await fleet.ListAsync());
     }
 
@@ -103,6 +104,22 @@ public sealed class KeeperTests
 
         Assert.Equal(["ready", "ready"], (await nomad.Nodes.ListAsync()).Select(node => node.Status));
         Assert.Null(await nomad.Nodes.FindOrNullAsync(lost.ID));
+    }
+
+    [Fact]
+    public async Task ReplacedNode_IsPurged_IfAFinishedJobKeepsItDisconnected()
+    {
+        await using var nomad = await StartNomadAsync();
+        await using var fleet = new TestFleet(nomad);
+        await fleet.LaunchAsync("v1");
+        var disconnect = new JsonObject { ["LostAfter"] = 60_000_000_000 };
+        await nomad.Jobs.RegisterAsync(
+            "report", j => j.OfType("batch").Ending(TimeSpan.FromSeconds(1)).WithInGroup("Disconnect", disconnect));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(3));
+
+        await nomad.Clock.RunForAsync(fleet.StartKeeper(), TimeSpan.FromMinutes(10));
+
+        Assert.Empty(await nomad.Nodes.ListAsync("Meta.image == v1"));
     }
 
     private static Task<NomadServer> StartNomadAsync() =>

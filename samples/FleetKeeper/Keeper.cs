@@ -11,9 +11,10 @@ namespace FleetKeeper;
 /// <item>It terminates a machine that needs more than ten minutes to boot.</item>
 /// <item>While more machines are broken than ready, or a machine has joined another pool, it only logs an error.</item>
 /// <item>While a node is disconnected, it neither grows the pool for a job nor replaces an old image.</item>
-/// <item>It purges the pool's nodes that are down and that the cloud does not list, so it must own the whole pool.</item>
+/// <item>It purges the pool's down or disconnected nodes that the cloud does not list, so it must own the whole pool.</item>
 /// <item>It grows the pool to its maximum for a job that fits on no machine, such as one with a misspelled constraint.</item>
 /// <item>It starts a drain again that an operator has cancelled.</item>
+/// <item>It sends no token. If you add one, it needs read-job in every namespace. Otherwise, a busy node looks empty.</item>
 /// </list>
 /// </remarks>
 internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvider time, IConfiguration settings, ILogger<Keeper> log)
@@ -65,12 +66,12 @@ internal sealed partial class Keeper(NomadClient nomad, ICloud cloud, TimeProvid
             return;
         }
 
-        // In an outage, nodes go down and return one by one, so a node must be down in two rounds.
-        var dead = broken.FirstOrDefault(machine => IsBooting(machine) || _brokenBefore.Contains(machine));
+        // In an outage, nodes go down and return one by one, and a returning node can be initializing. So two rounds must agree.
+        var dead = broken.FirstOrDefault(_brokenBefore.Contains);
         _brokenBefore = broken;
 
         // A node whose agent still runs would register again, so the machine ends first. A ready node shows that heartbeats arrive.
-        foreach (var node in nodes.Where(node => ready > 0 && node.Status == "down" && machines.All(machine => machine.Name != node.Name)))
+        foreach (var node in nodes.Where(node => ready > 0 && node.IsUnreachable && machines.All(machine => machine.Name != node.Name)))
         {
             await nomad.PurgeAsync(node, stop);
         }

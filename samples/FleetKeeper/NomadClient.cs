@@ -50,6 +50,9 @@ internal sealed class NomadClient(HttpClient http)
 internal sealed record Node(string ID, string Name, string Status, bool Drain, string SchedulingEligibility, LastDrain? LastDrain)
 {
     public bool IsDrained => this is { Drain: false, SchedulingEligibility: "ineligible", LastDrain.Status: "complete" };
+
+    // Even a finished job can keep a dead node disconnected.
+    public bool IsUnreachable => Status is "down" or "disconnected";
 }
 
 internal sealed record LastDrain(string Status);

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Testing;
 
@@ -30,6 +31,21 @@ public sealed class TroubleTests : IAsyncLifetime
     public async Task ANodeIsPurgedAfterItsMachineIsOff()
     {
         await _nomad.Clock.RunAsync(RunWorkerAsync());
+
+        await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        Assert.Null(await _nomad.Nodes.FindOrNullAsync(_node));
+    }
+
+    [Fact]
+    public async Task ANodeIsPurgedIfAFinishedJobKeepsItDisconnected()
+    {
+        var disconnect = new JsonObject { ["LostAfter"] = 60_000_000_000 };
+        await _nomad.Jobs.RegisterAsync("report", job => job
+            .OfType("batch").Ending(TimeSpan.FromSeconds(1)).WithConstraint("${node.class}", "=", "old")
+            .WithInGroup("Disconnect", disconnect));
+        await _nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
+
+        await _nomad.Clock.RunAsync(RunWorkerAsync(), atMost: TimeSpan.FromMinutes(10));
 
         await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
         Assert.Null(await _nomad.Nodes.FindOrNullAsync(_node));

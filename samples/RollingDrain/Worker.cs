@@ -10,7 +10,8 @@ namespace RollingDrain;
 /// <remarks>
 /// It stops with an exception if a drain is cancelled, a busy node is down, or a request gets no response. It retries a server error
 /// for less than a second. It does not check that the other nodes have capacity for the allocations.
-/// A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+/// It can terminate a busy machine whose node is down, because Nomad eventually garbage collects the lost allocations.
+/// With ACLs, the token needs read-job in every namespace. Otherwise, Nomad hides allocations, and a busy node looks empty.
 /// </remarks>
 /// <param name="nomad">The client for Nomad's API.</param>
 /// <param name="endMachine">Ends the machine of the node with an ID, as a cloud does. It can return before the machine is off.</param>
@@ -35,8 +36,8 @@ internal class Worker(HttpClient nomad, Func<string, Task> endMachine)
         using var drain = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/drain", withinAnHour);
         await WaitForDrainAsync(id);
         await endMachine(id);
-        // A node whose agent still runs would register again.
-        await WaitUntilAsync($"/v1/node/{id}", node => (string?)node["Status"] == "down");
+        // A node whose agent still runs would register again. Even a finished job can keep a dead node disconnected.
+        await WaitUntilAsync($"/v1/node/{id}", node => (string?)node["Status"] is "down" or "disconnected");
         using var purge = await SendAsync(HttpMethod.Post, $"/v1/node/{id}/purge");
     }
 

@@ -2,7 +2,8 @@
 //
 // It stops with an error if a drain is cancelled, or a busy node is down. It does not check that the other nodes have
 // capacity for the allocations. Its requests and waits have no timeout, so give it a context with a deadline.
-// A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+// It can terminate a busy machine whose node is down, because Nomad eventually garbage collects the lost allocations.
+// With ACLs, the token needs read-job in every namespace. Otherwise, Nomad hides allocations, and a busy node looks empty.
 package drainer
 
 import (
@@ -99,8 +100,8 @@ func (d *Drainer) retire(ctx context.Context, id string) error {
 	if err := d.EndMachine(ctx, id); err != nil {
 		return err
 	}
-	// A node whose agent still runs would register again.
-	if _, err := follow(ctx, d.Nomad, path, url.Values{}, isDown); err != nil {
+	// A node whose agent still runs would register again. Even a finished job can keep a dead node disconnected.
+	if _, err := follow(ctx, d.Nomad, path, url.Values{}, isUnreachable); err != nil {
 		return err
 	}
 	// A purge whose response was lost has removed the node.
@@ -120,8 +121,8 @@ func isDrained(node nodeState) bool {
 	return node.DrainStrategy == nil
 }
 
-func isDown(node nodeState) bool {
-	return node.Status == "down"
+func isUnreachable(node nodeState) bool {
+	return node.Status == "down" || node.Status == "disconnected"
 }
 
 type allocation struct {

@@ -142,6 +142,21 @@ func TestNodeIsPurgedAfterItsMachineIsOff(t *testing.T) {
 	nomad.Check("drained-before-removal")
 }
 
+func TestNodeIsPurgedIfAFinishedJobKeepsItDisconnected(t *testing.T) {
+	t.Parallel()
+	nomad := nomadtest.New(t)
+	node := nomad.AddNodes(old, "old-1")[0]
+	task := nomadtest.Object{"Name": "t", "Driver": "docker", "Config": nomadtest.Object{"image": "report", "run_for": "1s"}}
+	group := nomadtest.Object{"Name": "g", "Disconnect": nomadtest.Object{"LostAfter": time.Minute}, "Tasks": []nomadtest.Object{task}}
+	nomad.RunJobWith("report", 1, nomadtest.Object{"Type": "batch", "TaskGroups": []nomadtest.Object{group}})
+
+	nomad.Run(retireOld(newDrainer(nomad)))
+
+	nomad.Check("in-order?changes=disconnected,removed&node=" + node)
+	// A drainer that waits for the status down continues only after hours, when garbage collection has removed the job.
+	nomad.Call("GET", "/v1/job/report", nil, nil)
+}
+
 func TestCancelledDrainStopsTheDrainer(t *testing.T) {
 	t.Parallel()
 	nomad := nomadtest.New(t)

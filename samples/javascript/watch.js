@@ -10,6 +10,8 @@ export async function* watchNodes(address, { after, signal } = {}) {
     for await (const line of linesOf(answer.body)) {
         // Now and then an empty object, so that both sides know that the other one is there.
         for (const { Index, Type, Payload } of JSON.parse(line).Events ?? []) {
+            // If nothing has happened since the index, the stream repeats the latest events.
+            if (Index < index) continue;
             yield { index: Index, type: Type, name: Payload.Node.Name, status: Payload.Node.Status };
         }
     }

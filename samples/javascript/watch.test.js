@@ -30,6 +30,18 @@ test('what happens to a node is told in order', async () => {
     assert.deepEqual([down, ready].map(({ value }) => `${value.name} ${value.status}`), ['web-1 down', 'web-1 ready']);
 });
 
+test('an event from before the start is not reported', async () => {
+    const { Index, Nodes: [{ ID }] } = await control('PUT', '/nodes', [{ Name: 'web-1', Status: 'ready' }]);
+    const events = watchNodes(address, { after: Index, signal: AbortSignal.timeout(30_000) });
+    const first = events.next();
+    // The stream repeats the old event only if it opens before the next one.
+    await control('GET', '/requests/wait?path=/v1/event/stream');
+    await control('PUT', `/node/${ID}/status`, { Status: 'down' });
+    const { value } = await first;
+    await events.return();
+    assert.equal(value.status, 'down');
+});
+
 test('a failed read of the index is an error, and replays no old events', async () => {
     await control('PUT', '/nodes', [{ Name: 'web-1', Status: 'down' }]);
     await control('PUT', '/faults', { Path: '/v1/nodes', Status: 500, Count: 1 });

@@ -1,6 +1,6 @@
 """Retires the nodes of a class with a cooldown between them, also those that join in the meantime. Standard library only.
 
-It has the limits of rolling_drain.py.
+It has the limits of rolling_drain.py. With ACLs, the token needs read-job in every namespace.
 """
 
 import json

@@ -1,6 +1,7 @@
 """Takes a machine out of a Nomad cluster: nothing new comes to it, what runs on it moves away. Standard library only.
 
-A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+It can report a busy machine as empty if its node is down, because Nomad eventually garbage collects the lost allocations.
+With ACLs, the token needs read-job in every namespace. Otherwise, Nomad hides allocations, and a busy node looks empty.
 """
 
 import http.client

@@ -1,7 +1,8 @@
 """Retires the nodes of a class from a Nomad cluster: each is drained, ended and purged. Standard library only.
 
 It does not check for spare capacity, and does nothing for an unknown class.
-A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+It can terminate a busy machine whose node is down, because Nomad eventually garbage collects the lost allocations.
+With ACLs, the token needs read-job in every namespace. Otherwise, Nomad hides allocations, and a busy node looks empty.
 """
 
 import contextlib
@@ -39,8 +40,8 @@ def wait_for_allocations(nomad: Nomad, node_id: str, seconds: int = 600) -> None
 
 
 def wait_until_down(nomad: Nomad, node_id: str, seconds: int = 600) -> None:
-    """A purged node whose agent still runs would register again."""
-    alive, limit = f'ID == "{node_id}" and Status != down', time.monotonic() + seconds
+    """A purged node whose agent still runs would register again. Even a finished job can keep a dead node disconnected."""
+    alive, limit = f'ID == "{node_id}" and Status != down and Status != disconnected', time.monotonic() + seconds
     nodes, index = nomad.ask("GET", "/v1/nodes", filter=alive)
     while nodes:
         if time.monotonic() > limit:

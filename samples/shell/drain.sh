@@ -1,6 +1,8 @@
 #!/bin/sh
 # Drains a node and waits until nothing is left on it, with nothing but curl. Works against a real Nomad as well.
-# It stops at the first failed request. A node that is down counts as empty after Nomad has garbage collected its lost allocations.
+# It stops at the first failed request.
+# It can report a busy machine as empty if its node is down, because Nomad eventually garbage collects the lost allocations.
+# It sends no token. If you add one, it needs read-job in every namespace. Otherwise, a busy node looks empty.
 # usage: NOMAD_ADDR=http://127.0.0.1:4646 ./drain.sh NODE-NAME
 set -eu
 address=${NOMAD_ADDR:-http://127.0.0.1:4646}

@@ -11,7 +11,7 @@ public sealed class ExecSampleTests
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error", "./test.sh");
 
     [ToolsFact("node")]
-    public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 3", "node", "--test", "--test-reporter=tap");
+    public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 4", "node", "--test", "--test-reporter=tap");
 
     /// <param name="sign">What the tests of the sample print when they pass.</param>
     private static async Task PassesAsync(string sample, string sign, params string[] command)

@@ -11,13 +11,13 @@ public sealed class ScriptSampleTests
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error");
 
     [ToolsFact("pytest")]
-    public Task Python_Passes() => PassesAsync("python", "15 passed", "-p", "no:cacheprovider");
+    public Task Python_Passes() => PassesAsync("python", "16 passed", "-p", "no:cacheprovider");
 
     [ToolsFact("go")]
     public Task Go_Passes() => PassesAsync("go", "--- PASS: TestThreeNodesTakeTwoCooldowns", "-v");
 
     [ToolsFact("node")]
-    public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 3", "--test-reporter=tap");
+    public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 4", "--test-reporter=tap");
 
     /// <param name="folder">Of the sample.</param>
     /// <param name="sign">What its tests print when they pass.</param>

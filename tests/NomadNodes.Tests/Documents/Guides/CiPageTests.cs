@@ -23,7 +23,7 @@ public sealed class CiPageTests : IDisposable
 
         var output = await _terminal.RunAsync(Page.BlockWith("npm test").Text);
 
-        Assert.Contains("pass 3", output, StringComparison.Ordinal);
+        Assert.Contains("pass 4", output, StringComparison.Ordinal);
     }
 
     private void CopySample(string name)
