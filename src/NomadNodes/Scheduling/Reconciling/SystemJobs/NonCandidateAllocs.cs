@@ -42,7 +42,7 @@ internal sealed class NonCandidateAllocs(EvaluationRun run, Job job, TaskGroup g
             }
             else if (MustLeave(alloc, node))
             {
-                changes.Stop(alloc);
+                changes.Stop(alloc, Descriptions.AllocNotNeeded);
             }
             else
             {

@@ -24,9 +24,9 @@ internal sealed class SystemChanges(EvaluationRun run, Job job, TaskGroup group)
         Counts.Migrate++;
     }
 
-    internal void Stop(Allocation alloc)
+    internal void Stop(Allocation alloc, string description)
     {
-        run.Stop(alloc, Descriptions.AllocNotNeeded);
+        run.Stop(alloc, description);
         Counts.Stop++;
     }
 }

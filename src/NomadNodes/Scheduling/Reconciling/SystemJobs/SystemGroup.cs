@@ -246,7 +246,8 @@ internal sealed class SystemGroup(
         else
         {
             // Each stop lowers the counts of the distinct rules, so only the surplus stops.
-            _changes.Stop(alloc);
+            // Nomad: the description is that of an update, although no allocation follows on the node.
+            _changes.Stop(alloc, Descriptions.AllocUpdating);
         }
     }
 }
