@@ -69,6 +69,11 @@ def failure_on_ineligible_node(change: Change) -> bool:
     return change.has_count and change.own_action == "fail" and bool(change.failed - change.usable)
 
 
+def placement_beside_a_failure(change: Change) -> bool:
+    has_placed_there = any(alloc.client == "pending" and alloc.node in change.failed for alloc in change.changed)
+    return change.own_action == "fail" and change.traits.get("reschedule") == "late" and has_placed_there
+
+
 def drain_of_down_node(change: Change) -> bool:
     changed = [alloc for alloc in change.new if alloc not in change.old and alloc.node in change.live]
     return not change.has_count and any((alloc.client, alloc.marks) == ("lost", "migrate") for alloc in changed)
@@ -163,6 +168,7 @@ DOCUMENTED: list[Trigger] = [
     open_drain_beside_another,
     failure_without_health,
     failure_on_ineligible_node,
+    placement_beside_a_failure,
     drain_of_down_node,
     failed_service_scaled_down,
     sticky_node_in_another_pool,
