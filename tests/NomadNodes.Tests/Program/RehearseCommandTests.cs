@@ -172,6 +172,14 @@ public sealed class RehearseCommandTests : IDisposable
         Assert.Equal(await RehearseAsync(seed, "--json"), await RehearseAsync(seed, "--json"));
     }
 
+    [Fact]
+    public async Task SuffixForLinux_GivesTheSameReport()
+    {
+        var seed = RehearsalSeed.DecidedByChance.Json;
+
+        Assert.Equal(await RehearseAsync(seed, "--NomadVersion=1.11.3"), await RehearseAsync(seed, "--NomadVersion=1.11.3-linux"));
+    }
+
     public void Dispose() => _directory.Dispose();
 
     private async Task<(int Code, string Output)> RehearseAsync(string seed, params string[] more)

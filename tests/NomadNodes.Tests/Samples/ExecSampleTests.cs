@@ -3,7 +3,10 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
 
-/// <summary>The samples whose tests get their server from nomadnodes exec. A warning fails them.</summary>
+/// <summary>
+/// The samples whose tests get their server from nomadnodes exec. A warning fails them. Unlike in <see cref="ScriptSampleTests"/>, they
+/// meet the JSON of Linux servers.
+/// </summary>
 [Trait("Suite", "Full")]
 public sealed class ExecSampleTests
 {
@@ -19,7 +22,9 @@ public sealed class ExecSampleTests
         using var directory = new AgentDirectory();
 
         var (code, output) = await Command.RunAsync(
-            Repository.PathOf("samples", sample), [], [.. directory.Program, "exec", "--strict", "--", .. command]);
+            Repository.PathOf("samples", sample),
+            [],
+            [.. directory.Program, "exec", "--strict", "--NomadVersion", "2.0-linux", "--", .. command]);
 
         Assert.True(code == 0, output);
         Assert.Contains(sign, output, StringComparison.Ordinal);

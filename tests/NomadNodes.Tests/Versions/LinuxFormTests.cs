@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Program.Export;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Versions;
@@ -130,6 +131,19 @@ public sealed class LinuxFormTests
 
         bool IsSorted(params string[] headers) =>
             Get(server, "/v1/node/pool/default", headers).Text.StartsWith("""{"CreateIndex":""", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Export_ReadsBothForms()
+    {
+        await using var server = await StartDemoAsync("2.0");
+        var expected = await Copies.ExportAsync(server, "--allocations");
+
+        SwitchTo(server, "2.0-linux");
+        var (seed, summary) = await Copies.ExportAsync(server, "--allocations");
+
+        Assert.Equal(expected.Summary, summary);
+        Assert.Equal(SortedJson.Of(JsonNode.Parse(expected.Seed))!.ToJsonString(), SortedJson.Of(JsonNode.Parse(seed))!.ToJsonString());
     }
 
     private static Task<TestServer> StartDemoAsync(string version) => TestServer.StartAsync(settings =>
