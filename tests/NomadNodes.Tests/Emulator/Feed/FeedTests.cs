@@ -18,6 +18,18 @@ public sealed class FeedTests : ServerTest
         Assert.Equal("enterprise", line.GetProperty("Cluster").GetProperty("Edition").GetString());
     }
 
+    [Theory]
+    [InlineData("/_emulator/feed", "no")]
+    [InlineData("/v1/event/stream", null)]
+    [InlineData("/v1/agent/monitor", null)]
+    public async Task Feed_TellsNginxNotToBuffer_UnlikeTheStreamsOfNomad(string path, string? buffering)
+    {
+        using var response = await Server.Client.GetAsync(new Uri(path, UriKind.Relative), HttpCompletionOption.ResponseHeadersRead);
+
+        response.EnsureSuccessStatusCode();
+        Assert.Equal(buffering, response.Headers.TryGetValues("X-Accel-Buffering", out var values) ? values.Single() : null);
+    }
+
     [Fact]
     public async Task Feed_SendsOnlyWhatHasChanged()
     {
