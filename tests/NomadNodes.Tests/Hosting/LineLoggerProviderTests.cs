@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Cli.Logging;
@@ -63,6 +64,20 @@ public sealed partial class LineLoggerProviderTests
         LogFailure(provider.CreateLogger("Microsoft.AspNetCore.Server.Kestrel"), "connection", new CutOffException());
 
         Assert.Empty(lines);
+    }
+
+    [Theory]
+    [InlineData(SocketError.TimedOut, false)]
+    [InlineData(SocketError.HostUnreachable, false)]
+    [InlineData(SocketError.TooManyOpenSockets, true)]
+    public void ErrorOfASocket_IsLogged_UnlessTheClientHasVanished(SocketError error, bool isLogged)
+    {
+        var lines = new List<string>();
+        using var provider = new LineLoggerProvider(new LogSettings(), lines.Add);
+
+        LogFailure(provider.CreateLogger("Microsoft.AspNetCore.Server.Kestrel"), "connection", new SocketException((int)error));
+
+        Assert.Equal(isLogged, lines.Count > 0);
     }
 
     private static void LogSomeOfEverything(ILoggerProvider provider)

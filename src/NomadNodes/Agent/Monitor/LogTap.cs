@@ -73,7 +73,7 @@ internal sealed class LogTap(TimeProvider time) : ILoggerProvider
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
         {
-            if (exception is CutOffException || !tap.HasListener(logLevel))
+            if (ConnectionEnd.IsExpected(exception) || !tap.HasListener(logLevel))
             {
                 return;
             }

@@ -51,9 +51,7 @@ internal sealed class LineLoggerProvider(LogSettings settings, Action<string> wr
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
         {
-            // Kestrel logs every exception that it receives. A CutOffException is not an error, because a fault rule throws it to close the
-            // connection.
-            if (!IsEnabled(logLevel) || exception is CutOffException)
+            if (!IsEnabled(logLevel) || ConnectionEnd.IsExpected(exception))
             {
                 return;
             }
