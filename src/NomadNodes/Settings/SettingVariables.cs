@@ -23,9 +23,8 @@ internal sealed class SettingVariables(IReadOnlyList<(string Key, string Name)> 
 
     private string WithNote(string error)
     {
-        // An error begins with "Key: ", with "Key, Key: ", or with "Key path: ".
-        var subjects = error.Split(": ", 2)[0].Split(", ");
-        var note = NoteFor(subjects.Select(subject => subject.Split(' ')[0]));
+        // An error of a setting begins with "Key: " or "Key, Key: ". One inside a seed begins with "Seed path: ", and gets no note.
+        var note = NoteFor(error.Split(": ", 2)[0].Split(", "));
         return error.EndsWith(note, StringComparison.Ordinal) ? error : error + note;
     }
 }

@@ -12,4 +12,7 @@ public sealed class StorageException(string message, Exception? inner = null) : 
 
     /// <summary>Gets what the clients are told.</summary>
     internal ApiError Response { get; init; } = RequestErrors.NotSaved;
+
+    /// <summary>Gets whether the error is in the stored data, and not in the choice of the directory.</summary>
+    internal bool IsOfContent { get; init; }
 }

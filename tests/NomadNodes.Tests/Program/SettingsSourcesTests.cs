@@ -1,4 +1,3 @@
-using NomadNodes.Cli;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -6,19 +5,16 @@ namespace NomadNodes.Tests.Program;
 
 public sealed class SettingsSourcesTests : IDisposable
 {
-    // Variables belong to the whole process, so each test has a separate prefix.
-    private readonly string _prefix = $"TEST_{Guid.NewGuid():N}_";
-    private readonly string _folder = Directory.CreateTempSubdirectory("nomadnodes-test-").FullName;
-    private readonly List<string> _variables = [];
+    private readonly SettingsEnvironment _environment = new();
 
     [Fact]
     public void Environment_OutranksTheFile_AndTheCommandLineBoth()
     {
-        WriteFile("""{"Agent": {"Name": "file", "Region": "file", "Datacenter": "file"}}""");
-        SetVariable("Agent__Region", "environment");
-        SetVariable("Agent__Datacenter", "environment");
+        _environment.WriteFile("""{"Agent": {"Name": "file", "Region": "file", "Datacenter": "file"}}""");
+        _environment.SetVariable("Agent__Region", "environment");
+        _environment.SetVariable("Agent__Datacenter", "environment");
 
-        var (settings, errors) = Read("--Agent:Datacenter", "line");
+        var (settings, errors) = _environment.Read("--Agent:Datacenter", "line");
 
         Assert.Empty(errors);
         Assert.Equal(new AgentSettings { Name = "file", Region = "environment", Datacenter = "line" }, settings.Agent);
@@ -38,12 +34,12 @@ public sealed class SettingsSourcesTests : IDisposable
         ];
         foreach (var variable in variables.Select(variable => variable.Split('=')))
         {
-            SetVariable(restOfName + variable[0], variable[1]);
+            _environment.SetVariable(restOfName + variable[0], variable[1]);
         }
 
-        SetVariable("AGENT__NAME", "/mine");
+        _environment.SetVariable("AGENT__NAME", "/mine");
 
-        var (settings, errors) = Read();
+        var (settings, errors) = _environment.Read();
 
         Assert.Empty(errors);
         Assert.Equivalent(new ServerSettings { Agent = new() { Name = "/mine" } }, settings, strict: true);
@@ -55,93 +51,15 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("NAME", "mine")]
     public void MisspelledSetting_IsReported_AlsoWithTheNameOfALink(string name, string value)
     {
-        SetVariable(name, value);
+        _environment.SetVariable(name, value);
 
-        Assert.StartsWith($"{name}: is not a setting.", Assert.Single(Read().Errors), StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("VERSION", "0.13.0")]
-    [InlineData("READ_TOKEN", "secret")]
-    [InlineData("http__PROT", "1")]
-    [InlineData("Htp__Tls__Directory", "certs")]
-    [InlineData("Http:Port", "70000")]
-    [InlineData("Http__Port__Number", "1")]
-    [InlineData("Http__Tls__KeyFile", "key.pem")]
-    [InlineData("Client__Meta__0", "rack")]
-    public void Error_NamesItsVariable_AsItIsSpelled(string name, string value)
-    {
-        SetVariable("Http__Address", "localhost");
-        SetVariable(name, value);
-
-        Assert.EndsWith($" Check the environment variable {_prefix}{name}.", Assert.Single(Read().Errors), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void WrongValue_NamesItsVariable_ForEachSetting()
-    {
-        foreach (var key in SettingsBinder.Names())
-        {
-            SetVariable(key, "?");
-        }
-
-        var errors = Read().Errors;
-
-        Assert.NotEmpty(errors);
-        Assert.All(errors, error => Assert.Contains(_prefix + error.Split(' ')[0][..^1], error, StringComparison.Ordinal));
-    }
-
-    [Theory]
-    [InlineData("--Http:Port=x")]
-    [InlineData("--Http:Address=x")]
-    [InlineData("--Http=x")]
-    public void ErrorOfTheCommandLine_NamesNoVariable(string argument)
-    {
-        SetVariable("Http__Port", "4700");
-
-        Assert.DoesNotContain("variable", Assert.Single(Read(argument).Errors), StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("Seed")]
-    [InlineData("Data__Directory")]
-    [InlineData("Http__Tls__Directory")]
-    public async Task UnusableFile_NamesItsVariable(string name)
-    {
-        var file = Path.Combine(_folder, "file");
-        await File.WriteAllTextAsync(file, "{");
-        SetVariable(name, file);
-
-        Assert.EndsWith($"variable {_prefix}{name}.", await ErrorOfStartAsync(), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task PortInUse_NamesItsVariable()
-    {
-        await using var other = await TestServer.StartAsync();
-        SetVariable("Http__Port", $"{other.Port}");
-
-        Assert.EndsWith($"variable {_prefix}Http__Port.", await ErrorOfStartAsync(), StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("Http__Port", "x")]
-    [InlineData("Http__Port", "0")]
-    [InlineData("Http__Tls__Directory", "missing", "--Http:Tls:VerifyClient=true")]
-    public async Task ErrorOfTheProbe_NamesItsVariableOnce(string name, string value, params string[] args)
-    {
-        SetVariable(name, value);
-        await using var errors = new StringWriter();
-
-        await ProbeCommand.RunAsync(args, Read, TextWriter.Null, errors);
-
-        Assert.Equal(1, errors.ToString().AsSpan().Count(_prefix + name));
+        Assert.StartsWith($"{name}: is not a setting.", Assert.Single(_environment.Read().Errors), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Defaults_AreUsed_IfThereIsNoFile()
     {
-        var (settings, errors) = Read();
+        var (settings, errors) = _environment.Read();
 
         Assert.Empty(errors);
         Assert.Equivalent(new ServerSettings(), settings, strict: true);
@@ -153,20 +71,20 @@ public sealed class SettingsSourcesTests : IDisposable
     public void ShippedFile_IsUsed_WithAndWithoutAnEdit(int port)
     {
         var shipped = File.ReadAllText(Repository.PathOf("src", "NomadNodes.Agent", "appsettings.json"));
-        WriteFile(shipped.Replace("4646", $"{port}", StringComparison.Ordinal));
+        _environment.WriteFile(shipped.Replace("4646", $"{port}", StringComparison.Ordinal));
 
-        Assert.Equivalent(new ServerSettings { Http = new() { Port = port } }, Read().Settings, strict: true);
+        Assert.Equivalent(new ServerSettings { Http = new() { Port = port } }, _environment.Read().Settings, strict: true);
     }
 
     [Fact]
     public void Lists_ComeFromEverySource()
     {
-        WriteFile("""{"Control": {"Hosts": ["a.test", "b.test"]}}""");
-        Assert.Equal(["a.test", "b.test"], Read().Settings.Control.Hosts);
+        _environment.WriteFile("""{"Control": {"Hosts": ["a.test", "b.test"]}}""");
+        Assert.Equal(["a.test", "b.test"], _environment.Read().Settings.Control.Hosts);
 
-        SetVariable("Control__Hosts", "c.test,d.test");
-        Assert.Equal(["c.test", "d.test"], Read().Settings.Control.Hosts);
-        Assert.Equal(["e.test"], Read("--Control:Hosts=e.test").Settings.Control.Hosts);
+        _environment.SetVariable("Control__Hosts", "c.test,d.test");
+        Assert.Equal(["c.test", "d.test"], _environment.Read().Settings.Control.Hosts);
+        Assert.Equal(["e.test"], _environment.Read("--Control:Hosts=e.test").Settings.Control.Hosts);
     }
 
     [Theory]
@@ -174,7 +92,7 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("--Data:Directory=")]
     public void Memory_IsAnEmptyDirectory(params string[] args)
     {
-        var (settings, errors) = Read(args);
+        var (settings, errors) = _environment.Read(args);
 
         Assert.Empty(errors);
         Assert.Equal("", settings.Data.Directory);
@@ -183,10 +101,10 @@ public sealed class SettingsSourcesTests : IDisposable
     [Fact]
     public void Errors_OfAllSources_AreListed()
     {
-        WriteFile("""{"Seed": "?"}""");
-        SetVariable("Http__Prot", "1");
+        _environment.WriteFile("""{"Seed": "?"}""");
+        _environment.SetVariable("Http__Prot", "1");
 
-        var (_, errors) = Read("--Log:Level", "loud");
+        var (_, errors) = _environment.Read("--Log:Level", "loud");
 
         Assert.Equal(
             ["Http:Prot", "Log:Level", "Seed"],
@@ -210,7 +128,7 @@ public sealed class SettingsSourcesTests : IDisposable
         "--in-memory: is not a setting. Run 'nomadnodes --help' for the usual settings, and for a link to all of them.", "--in-memory")]
     public void WrongArgument_IsAnError_ThatSaysWhatToWrite(string error, params string[] args)
     {
-        var (_, errors) = Read(args);
+        var (_, errors) = _environment.Read(args);
 
         Assert.Equal([error], errors);
     }
@@ -221,11 +139,11 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("[]")]
     public void File_IsAnError_ThatNamesIt_IfItCannotBeRead(string text)
     {
-        WriteFile(text);
+        _environment.WriteFile(text);
 
-        var (_, errors) = Read();
+        var (_, errors) = _environment.Read();
 
-        Assert.Contains(Path.Combine(_folder, "appsettings.json"), Assert.Single(errors), StringComparison.Ordinal);
+        Assert.Contains(Path.Combine(_environment.Folder, "appsettings.json"), Assert.Single(errors), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -234,37 +152,10 @@ public sealed class SettingsSourcesTests : IDisposable
     [InlineData("", "appsettings.json: The file is empty. If it is the output of a command, check that the command succeeded.")]
     public void File_IsAnError_ThatSaysWhere_IfItIsNoJson(string text, string end)
     {
-        WriteFile(text);
+        _environment.WriteFile(text);
 
-        Assert.EndsWith(end, Assert.Single(Read().Errors), StringComparison.Ordinal);
+        Assert.EndsWith(end, Assert.Single(_environment.Read().Errors), StringComparison.Ordinal);
     }
 
-    public void Dispose()
-    {
-        foreach (var variable in _variables)
-        {
-            Environment.SetEnvironmentVariable(variable, null);
-        }
-
-        Directory.Delete(_folder, recursive: true);
-    }
-
-    private (ServerSettings Settings, IReadOnlyList<string> Errors) Read(params string[] args) =>
-        SettingsSources.Read(args, _folder, _prefix);
-
-    private async Task<string> ErrorOfStartAsync()
-    {
-        WriteFile("""{"Http": {"Port": 0}, "Data": {"Directory": ""}, "Log": {"Level": "off"}}""");
-        var (settings, errors) = Read();
-        Assert.Empty(errors);
-        return (await Assert.ThrowsAnyAsync<Exception>(() => ProgramHost.StartAsync(settings))).Message;
-    }
-
-    private void WriteFile(string text) => File.WriteAllText(Path.Combine(_folder, "appsettings.json"), text);
-
-    private void SetVariable(string key, string value)
-    {
-        _variables.Add(_prefix + key);
-        Environment.SetEnvironmentVariable(_prefix + key, value);
-    }
+    public void Dispose() => _environment.Dispose();
 }
