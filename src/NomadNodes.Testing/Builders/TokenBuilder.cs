@@ -29,7 +29,8 @@ public sealed class TokenBuilder
     /// <summary>Adds an existing policy to the token.</summary>
     public TokenBuilder WithPolicy(string name)
     {
-        _policies.Add(name);
+        // Add(string) would need the default resolver, which a single-file program does not have.
+        _policies.Add(JsonValue.Create(name));
         return this;
     }
 

@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Documents;
 /// <summary>The examples in the folder <c>requests</c>.</summary>
 public sealed partial class RequestFileTests
 {
-    private static readonly Dictionary<string, string> Overrides = new() { ["host"] = "", ["wait"] = "1ms" };
+    internal static readonly Dictionary<string, string> Overrides = new() { ["host"] = "", ["wait"] = "1ms" };
 
     public static TheoryData<string> Files => [.. Names];
 
