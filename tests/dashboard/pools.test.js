@@ -59,6 +59,24 @@ withPage("a pool is created, edited and deleted, with the server's errors", asyn
   await assert.rejects(server.send("GET", "/v1/node/pool/edge"), /404/);
 });
 
+withPage("an edit keeps the fields of a pool that the form does not show", async (page, server) => {
+  await server.send("PUT", "/v1/node/pools", { Name: "edge", Description: "Old", Meta: { team: "ops" }, NodeIdentityTTL: "1h" });
+  const { NodeIdentityTTL } = await server.send("GET", "/v1/node/pool/edge");
+  // A later Nomad can have such fields.
+  const later = { Quota: "small", SchedulerConfiguration: { Preemption: true } };
+  const bodies = [];
+  await page.route("**/v1/node/pool/edge", async route => {
+    if (route.request().method() === "GET") return route.fulfill({ json: { ...await server.send("GET", "/v1/node/pool/edge"), ...later } });
+    bodies.push(route.request().postDataJSON());
+    return route.continue();
+  });
+  await tab(page, "Pools");
+  await click(pool(page, "edge"), "Edit…");
+  await submitDialog(page, { Description: "New", Meta: "" }, "Save");
+  await pool(page, "edge").getByText("New", { exact: true }).waitFor();
+  assert.deepEqual(bodies, [{ Name: "edge", Description: "New", NodeIdentityTTL, ...later }]);
+});
+
 withPage("a job shows its namespace and leads to its pool", async (page, server) => {
   await server.send("PUT", "/v1/namespace/shop", { Name: "shop" });
   await server.send("PUT", "/v1/jobs", { Job: { ...web, ID: "cart", Namespace: "shop", NodePool: "prod-eng" } });

@@ -8,12 +8,11 @@ import { plural } from "./text.js";
 
 /** @typedef {{SchedulerAlgorithm?: string, MemoryOversubscriptionEnabled?: boolean | null}} Scheduler */
 /**
- * A pool as Nomad's API has it.
+ * The fields of a pool in Nomad's API that the form shows.
  * @typedef {object} ApiPool
  * @property {string} [Description]
  * @property {Record<string, string> | null} [Meta]
  * @property {Scheduler | null} [SchedulerConfiguration]
- * @property {string | number} [NodeIdentityTTL]
  */
 
 /** @param {string} name @returns {string} */
@@ -79,18 +78,26 @@ function readPair(line) {
   }
 }
 
-/** A write replaces the whole pool. @param {string} name @param {Record<string, string>} form @param {ApiPool} before @returns {object} */
+/**
+ * A write replaces the whole pool, so the body keeps each field that the form does not show.
+ * @param {string} name @param {Record<string, string>} form @param {ApiPool} before @returns {object}
+ */
 function bodyOf(name, form, before) {
   const meta = form.Meta.split("\n").map(line => line.trim()).filter(Boolean).map(readPair);
   const scheduler = {
+    ...before.SchedulerConfiguration,
     SchedulerAlgorithm: form.Algorithm || undefined,
     MemoryOversubscriptionEnabled: form.Oversubscription ? form.Oversubscription === "true" : undefined,
   };
   return {
+    ...before,
     Name: name,
     Description: form.Description || undefined,
     Meta: meta.length > 0 ? Object.fromEntries(meta) : undefined,
-    SchedulerConfiguration: form.Algorithm || form.Oversubscription ? scheduler : undefined,
-    NodeIdentityTTL: before.NodeIdentityTTL || undefined,
+    SchedulerConfiguration: Object.values(scheduler).some(value => value !== undefined) ? scheduler : undefined,
+    // The server sets these fields.
+    Hash: undefined,
+    CreateIndex: undefined,
+    ModifyIndex: undefined,
   };
 }
