@@ -1,4 +1,5 @@
 using FluentValidation;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator;
@@ -10,6 +11,7 @@ internal sealed class ClusterRequest : ModeRequest
 
     public ClockRequest? Clock { get; set; }
 
+    [Takes("a whole number, such as 0 for any free port")]
     public int? Port { get; set; }
 
     /// <summary>Creates the options. The request must be valid.</summary>

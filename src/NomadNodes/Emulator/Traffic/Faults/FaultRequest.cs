@@ -12,15 +12,19 @@ internal class FaultRequest
     public string? Name { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Takes("a method in quotes, such as \"GET\"")]
     public string? Method { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Takes("a path in quotes, such as \"/v1/nodes\"")]
     public string? Path { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Takes("a route in quotes, such as \"/v1/node/:id\"")]
     public string? Route { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Takes("the accessor ID of an ACL token in quotes")]
     public string? Token { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -32,6 +36,7 @@ internal class FaultRequest
     public Dictionary<string, string?>? RequestHeaders { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Takes("a JSON pointer in quotes, such as \"/Eligibility\"")]
     public string? BodyPointer { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -59,6 +64,7 @@ internal class FaultRequest
     public string? Jitter { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Takes("a whole number from 200 to 599, such as 503")]
     public int? Status { get; set; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

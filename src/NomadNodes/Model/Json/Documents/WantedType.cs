@@ -92,7 +92,8 @@ internal static partial class WantedType
         {
             TypeCode.String => "\"web\"",
             TypeCode.Boolean => "true",
-            TypeCode.Double => "1.5",
+            // Most of these numbers are shares between 0 and 1.
+            TypeCode.Double => "0.5",
             not TypeCode.Object => "64",
             _ when IsTime(bare) => "\"2026-01-31T12:00:00Z\"",
             _ when bare == typeof(byte[]) => "\"aGk=\"",
