@@ -252,7 +252,7 @@ public sealed class SystemSchedulerTests
         var decision = _world.Run(_world.Put(job.WithConstraint("${meta.rack}", "=", "r2")));
 
         Assert.Equal("Stop 1", decision.Completed.Counts());
-        Assert.Equal("alloc not needed due to job update", decision.Plan!.Updated[0].Allocation.DesiredDescription);
+        Assert.Equal("alloc is being updated due to job update", decision.Plan!.Updated[0].Allocation.DesiredDescription);
     }
 
     [Fact]

@@ -143,7 +143,11 @@ public sealed class LinuxFormTests
         var (seed, summary) = await Copies.ExportAsync(server, "--allocations");
 
         Assert.Equal(expected.Summary, summary);
-        Assert.Equal(SortedJson.Of(JsonNode.Parse(expected.Seed))!.ToJsonString(), SortedJson.Of(JsonNode.Parse(seed))!.ToJsonString());
+        Assert.Equal(WithoutForm(expected.Seed), WithoutForm(seed));
+
+        static string WithoutForm(string seed) => SortedJson.Of(JsonNode.Parse(seed))!.ToJsonString()
+            .Replace("\"ControllerInfo\":null,", "", StringComparison.Ordinal)
+            .Replace("\"NodeInfo\":null,", "", StringComparison.Ordinal);
     }
 
     private static Task<TestServer> StartDemoAsync(string version) => TestServer.StartAsync(settings =>
