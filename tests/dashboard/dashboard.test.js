@@ -38,6 +38,17 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   assert.ok(allocations.filter(alloc => alloc.DesiredStatus === "run").every(alloc => alloc.NodeName !== NodeName));
 });
 
+withPage("the dashboard reads the JSON of Linux servers", async (page, server) => {
+  await server.send("POST", "/_emulator/reset", { NomadVersion: "2.0-linux" });
+  await server.send("PUT", "/v1/node/pools", { Name: "edge", Description: "Far away" });
+  await server.send("PUT", "/v1/jobs", { Job: web });
+
+  await tab(page, "Jobs");
+  await main(page).getByRole("row", { name: "web" }).first().waitFor();
+  await tab(page, "Pools");
+  await main(page).getByText("Far away").waitFor();
+});
+
 withPage("squares respond to the keyboard, and the list to a screen reader", async (page) => {
   await page.keyboard.press("/");
   await page.keyboard.press("ArrowDown");

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Numerics;
 using System.Text.Json;
 using NomadNodes.Conformance.Scenarios;
@@ -77,8 +78,8 @@ internal sealed class ResponseComparer
 
     private void CompareBody(string where, ResponseData recorded, string seen, Looseness loose)
     {
-        // Older versions declare the text of a refused stream as JSON.
-        if (IsJson(recorded) && TryParse(recorded.Body, out _))
+        // Older versions declare the text of a refused stream as JSON, and the JSON of a variable's conflict is declared as text.
+        if ((IsJson(recorded) || recorded.Status == (int)HttpStatusCode.Conflict) && TryParse(recorded.Body, out _))
         {
             CompareJson(where, recorded.Body, seen, loose);
         }

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -77,17 +76,6 @@ public sealed class LinuxFormTests
         Assert.Equal(SortedJson.Of(line)!.ToJsonString(), line.ToJsonString());
         var plugin = line["Events"]![0]!["Payload"]!["Node"]!["CSINodePlugins"]!["ebs"]!.AsObject();
         Assert.DoesNotContain(plugin, member => member.Key is "ControllerInfo" or "NodeInfo");
-    }
-
-    [Fact]
-    public async Task Conflict_OfAVariable_HasTheSameForm()
-    {
-        await using var server = await ManualCluster.StartAsync("2.0-linux");
-
-        var response = await server.SendAsync("PUT", "/v1/var/none?cas=5", """{"Items": {"a": "b"}}""");
-
-        const string Recorded = """{"CreateIndex":0,"CreateTime":0,"ModifyIndex":0,"ModifyTime":0,"Namespace":"default","Path":"none"}""";
-        Assert.Equal((HttpStatusCode.Conflict, Recorded), response);
     }
 
     [Fact]
