@@ -11,7 +11,7 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 server_log=$scratch/log
 
-cp -r fixtures/javascript/tests/* docs/{javascript,fixtures}.md tests/fixtures/javascript/package-lock.json "$scratch"
+cp -r fixtures/javascript/tests/* docs/{javascript,fixtures,busy-pool}.md tests/fixtures/{busy-pool/retirer.js,javascript/package-lock.json} "$scratch"
 # Vitest and Jest would take their settings from the original.
 jq '{name, dependencies}' tests/fixtures/javascript/package.json >"$scratch/package.json"
 # If tests/fixtures/javascript/run.sh has installed these packages, npm only compares them with the lock file.
@@ -21,7 +21,7 @@ archive=$(npm pack --loglevel=error "$repository/fixtures/javascript")
 npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "./$archive" >/dev/null
 [ $# -gt 0 ] || set -- *.test.mjs
 # These files take most of the time, and depend least on the version of Node.js.
-mapfile -t quick < <(printf '%s\n' "$@" | grep -vE '^(guide|sweep|limits|methods|runners|server)\.')
+mapfile -t quick < <(printf '%s\n' "$@" | grep -vE '^(busy-pool|guide|sweep|limits|methods|runners|server)\.')
 
 # check_node VERSION FILE...
 check_node() (

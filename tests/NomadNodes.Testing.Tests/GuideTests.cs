@@ -43,14 +43,25 @@ public sealed class GuideTests
         Assert.True(runs is [{ Failure: not null }, .., { Failure: null }]);
         foreach (var run in runs)
         {
-            var test = Compile(run.Files).GetExportedTypes()
-                .SelectMany(type => type.GetMethods())
-                .Single(method => method.IsDefined(typeof(FactAttribute)));
-
-            var error = await Record.ExceptionAsync(() => (Task)test.Invoke(Activator.CreateInstance(test.DeclaringType!), null)!);
-
-            run.ShouldHaveEnded(error is null, error?.Message ?? "");
+            await FollowAsync(run);
         }
+    }
+
+    /// <summary>A tick is 100 ns, so this deadline is 18 s.</summary>
+    [Fact]
+    public Task FirstTest_FindsADeadlineInTicks() => FollowAsync(
+        Guide.RunsOf("first-test.md")[^1].With("Maintenance.cs", "3_600_000_000_000", "TimeSpan.FromMinutes(30).Ticks")
+            with { Failure = "forced-drain" });
+
+    internal static async Task FollowAsync(GuideRun run)
+    {
+        var test = Compile(run.Files).GetExportedTypes()
+            .SelectMany(type => type.GetMethods())
+            .Single(method => method.IsDefined(typeof(FactAttribute)));
+
+        var error = await Record.ExceptionAsync(() => (Task)test.Invoke(Activator.CreateInstance(test.DeclaringType!), null)!);
+
+        run.ShouldHaveEnded(error is null, error?.Message ?? "");
     }
 
     internal static Assembly Compile(IReadOnlyDictionary<string, string> files)

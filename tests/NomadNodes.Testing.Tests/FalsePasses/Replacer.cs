@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
-/// <summary>The bugs that docs/false-passes.md describes.</summary>
+/// <summary>The bugs that docs/false-passes.md and docs/busy-pool.md describe.</summary>
 internal enum Bug
 {
     None,
@@ -85,7 +85,7 @@ internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string,
     {
         Bug.PurgesAtOnce => Task.CompletedTask,
         Bug.PurgesAfterABoot => Task.Delay(BootTime, time),
-        _ => WaitUntilAsync(async () => (string?)(await NodeAsync(id))["Status"] == "down"),
+        _ => WaitUntilAsync(async () => (string?)(await NodeAsync(id))["Status"] is "down" or "disconnected"),
     };
 
     /// <summary>Returns false if an operator has cancelled the drain.</summary>

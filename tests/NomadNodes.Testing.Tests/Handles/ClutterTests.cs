@@ -42,6 +42,20 @@ public sealed class ClutterTests
         Assert.Equal(ClutterKinds.All.Order(StringComparer.Ordinal), kinds.Order(StringComparer.Ordinal));
     }
 
+    /// <summary>docs/clutter.md tells users to raise their limits by these numbers.</summary>
+    [Fact]
+    public async Task DefaultKinds_AddTwoDrainingFourIneligibleAndNineUnavailableNodes()
+    {
+        await using var nomad = await ArrangeAsync();
+
+        await nomad.Pools.AddClutterAsync("web");
+
+        var nodes = await nomad.Pools.NodesAsync("web");
+        Assert.Equal(2, nodes.Count(node => node.Drain));
+        Assert.Equal(4, nodes.Count(node => node.SchedulingEligibility == "ineligible"));
+        Assert.Equal(9, nodes.Count(node => node is not { Status: "ready", SchedulingEligibility: "eligible" }));
+    }
+
     [Theory]
     [InlineData("wait")]
     [InlineData("clear")]

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Documents.Guides;
@@ -67,6 +68,15 @@ public sealed class FinishedAutoscalerTests : IAsyncLifetime
         await _nomad.Clock.RunUntilAsync(_scaler.ExecuteTask!, async () => await _nomad.Nodes.FindOrNullAsync(_busy) is null, Limit);
 
         await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+    }
+
+    [Fact]
+    public async Task Node_IsPurged_IfAFinishedJobKeepsItDisconnected()
+    {
+        await _nomad.Jobs.RegisterAsync("report", j => j.OfType("batch").Ending(TimeSpan.FromSeconds(1))
+            .WithConstraint("${node.unique.id}", "=", _busy).WithInGroup("Disconnect", new JsonObject { ["LostAfter"] = 10_000_000_000 }));
+
+        await Node_IsPurged_AfterItsMachineIsOff();
     }
 
     [Theory]

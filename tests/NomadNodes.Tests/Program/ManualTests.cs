@@ -84,6 +84,20 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         }
     }
 
+    [Theory]
+    [InlineData("the-test-checks-only-the-final-state")]
+    [InlineData("the-fake-cloud-does-not-report-terminations")]
+    [InlineData("the-fake-cloud-terminates-a-machine-at-once")]
+    [InlineData("all-slow-work-is-in-the-namespace-default")]
+    [InlineData("most-nodes-are-empty")]
+    public async Task PublishedAnchorOfAFalsePass_LeadsToTheBusyPool(string anchor)
+    {
+        var paragraphs = (await _client.GetStringAsync(Start + "docs/false-passes.md")).Split("<p>");
+
+        var paragraph = Assert.Single(paragraphs, text => text.Contains($"id=\"{anchor}\"", StringComparison.Ordinal));
+        Assert.Contains("busy-pool.md", paragraph, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task EveryLinkAnchorAndPicture_Exists()
     {

@@ -8,8 +8,14 @@ namespace NomadNodes.Tests.Support;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class NewGoFactAttribute : FactAttribute
 {
-    public NewGoFactAttribute() =>
-        Skip = NewGo.Folder is null ? "Not installed: Go 1.25 or later. build/bubble-check.sh installs it." : null;
+    public NewGoFactAttribute() => Skip = NewGo.ReasonToSkip;
+}
+
+/// <inheritdoc cref="NewGoFactAttribute"/>
+[AttributeUsage(AttributeTargets.Method)]
+public sealed class NewGoTheoryAttribute : TheoryAttribute
+{
+    public NewGoTheoryAttribute() => Skip = NewGo.ReasonToSkip;
 }
 
 internal static partial class NewGo
@@ -18,6 +24,8 @@ internal static partial class NewGo
 
     /// <summary>Gets the folder of the Go on the PATH if it is new enough, or else that of build/bubble-check.sh, or null.</summary>
     public static string? Folder { get; } = Find();
+
+    public static string? ReasonToSkip => Folder is null ? "Not installed: Go 1.25 or later. build/bubble-check.sh installs it." : null;
 
     private static string? Find()
     {

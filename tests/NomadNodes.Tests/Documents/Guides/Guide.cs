@@ -55,6 +55,14 @@ internal sealed record GuideRun(string Command, IReadOnlyDictionary<string, stri
     /// <summary>Gets a part of the output of a run that passes, or null.</summary>
     public string? Output { get; init; }
 
+    /// <summary>Returns this run with a change in one of its files.</summary>
+    public GuideRun With(string file, string before, string after)
+    {
+        Assert.Contains(before, Files[file], StringComparison.Ordinal);
+        var changed = Files[file].Replace(before, after, StringComparison.Ordinal);
+        return this with { Files = new Dictionary<string, string>(Files) { [file] = changed } };
+    }
+
     /// <summary>Asserts that the run has ended as the guide says. White space is ignored.</summary>
     public void ShouldHaveEnded(bool passed, string output)
     {

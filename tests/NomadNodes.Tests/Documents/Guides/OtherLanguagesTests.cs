@@ -5,7 +5,8 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>
-/// Saves the files of the guides for Python, Go and other languages, and runs their commands. Only the full suite runs their sweeps.
+/// Saves the files of the guides for Python, Go and other languages, and those of the busy pool, and runs their commands.
+/// Only the full suite runs their sweeps.
 /// </summary>
 [Trait("Suite", "Full")]
 public sealed class OtherLanguagesTests
@@ -48,6 +49,38 @@ public sealed class OtherLanguagesTests
         await FollowAsync([first, first with { Command = command }], "=== CONT  TestDrainNeedsNoForce");
     }
 
+    [ToolsTheory("pytest")]
+    [MemberData(nameof(BusyPoolPage.Services), MemberType = typeof(BusyPoolPage))]
+    public Task PythonInABusyPool_PassesOnlyTheCorrectService(string service)
+    {
+        var run = BusyPoolPage.RunOf("pytest -p pytest_nomadnodes", "python", "retirer.py", service, "assert [] ==");
+        return FollowAsync([run], run.Failure is null ? "1 passed" : "1 failed");
+    }
+
+    /// <summary>A whole sweep takes minutes, so this one has a single run.</summary>
+    [ToolsFact("sh", "pytest")]
+    public async Task PythonInABusyPool_CanBeSwept()
+    {
+        var command = CodeBlock.AllOf(BusyPoolPage.Path, "bash").Single().Text
+            .Replace(" -- ", " --sweep-only 'WRITE /v1/node/:id/drain#2:no-quorum' -- ", StringComparison.Ordinal);
+        using var terminal = new Terminal();
+        terminal.Directory.Environment["PYTEST_ADDOPTS"] = "-p pytest_nomadnodes";
+        foreach (var (name, content) in BusyPoolPage.RunOf(command, "python", "retirer.py", "correct").Files)
+        {
+            await terminal.SaveAsync(name, content);
+        }
+
+        Assert.Contains("The sweep has passed.", await terminal.RunAsync(command), StringComparison.Ordinal);
+    }
+
+    [NewGoTheory]
+    [MemberData(nameof(BusyPoolPage.Services), MemberType = typeof(BusyPoolPage))]
+    public Task GoInABusyPool_PassesOnlyTheCorrectService(string service)
+    {
+        var run = BusyPoolPage.RunOf(Guide.RunsOf("go.md")[0].Command, "go", "retirer.go", service, "has terminated [],");
+        return FollowAsync([run], run.Failure is null ? "ok " : "--- FAIL");
+    }
+
     [NewGoFact]
     public Task Watcher_FailsAndThenPasses() => FollowAsync("test-a-watcher.md", "go test", "ok ");
 
@@ -80,8 +113,7 @@ public sealed class OtherLanguagesTests
     private static Task ProductionTestShouldFailAsync(string file, string correct, string wrong, string failure)
     {
         var run = Guide.RunsOf("python.md").Single(run => run.Command.Contains("VerifyClient", StringComparison.Ordinal));
-        Dictionary<string, string> files = new(run.Files) { [file] = run.Files[file].Replace(correct, wrong, StringComparison.Ordinal) };
-        return FollowAsync([run with { Files = files, Failure = failure }], "1 failed");
+        return FollowAsync([run.With(file, correct, wrong) with { Failure = failure }], "1 failed");
     }
 
     /// <summary>The tests download nothing, so a fake takes the place of the module.</summary>

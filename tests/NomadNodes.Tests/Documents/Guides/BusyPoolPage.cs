@@ -1,0 +1,35 @@
+using System.Text.RegularExpressions;
+using NomadNodes.Tests.Support;
+
+namespace NomadNodes.Tests.Documents.Guides;
+
+/// <summary>Combines a test of docs/busy-pool.md with its stand-in from tests/fixtures/busy-pool, into which it can plant a bug.</summary>
+internal static class BusyPoolPage
+{
+    public const string Path = "docs/busy-pool.md";
+
+    /// <summary>Gets the names of the services. fixtures/javascript/tests/busy-pool.test.mjs has the same ones.</summary>
+    public static TheoryData<string> Services => ["correct", "reads one page", "terminates early", "purges at once"];
+
+    /// <param name="command">The command that runs the test.</param>
+    /// <param name="language">The language of the test's code block.</param>
+    /// <param name="standIn">The name of the stand-in's file.</param>
+    /// <param name="service">One of the <see cref="Services"/>.</param>
+    /// <param name="nothingTerminated">The failure of this language's test if no machine was terminated.</param>
+    public static GuideRun RunOf(string command, string language, string standIn, string service, string nothingTerminated = "")
+    {
+        var test = CodeBlock.AllOf(Path, language).Single();
+        var source = File.ReadAllText(Repository.PathOf("tests", "fixtures", "busy-pool", standIn));
+        var (code, failure) = service switch
+        {
+            "correct" => (source, null),
+            "reads one page" => (source.Replace("X-Nomad-NextToken", "X-Unknown", StringComparison.Ordinal), nothingTerminated),
+            "terminates early" => (WithoutLine(source, "/allocations"), "but found 1: ended-while-stopping"),
+            "purges at once" => (WithoutLine(source, "disconnected"), "but found 1: purged-while-alive"),
+            _ => throw new ArgumentOutOfRangeException(nameof(service)),
+        };
+        return new GuideRun(command, new Dictionary<string, string> { [test.File!] = test.Text, [standIn] = code }, failure);
+    }
+
+    private static string WithoutLine(string source, string part) => Regex.Replace(source, $".*{part}.*\n", "");
+}
