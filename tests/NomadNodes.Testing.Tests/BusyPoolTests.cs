@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
@@ -30,7 +31,7 @@ public sealed class BusyPoolTests
     {
         const string File = "BusyPoolTests.cs";
         var run = RunOf("correct");
-        var start = run.Files[File].Split('\n').Single(line => line.Contains("NomadServer.StartAsync", StringComparison.Ordinal));
+        var start = Regex.Match(run.Files[File], "await using var nomad[^;]*;").Value;
 
         return GuideTests.FollowAsync(run
             .With(File, "public async Task OldNodesAreRetired()", """
@@ -49,5 +50,5 @@ public sealed class BusyPoolTests
     }
 
     private static GuideRun RunOf(string service) =>
-        BusyPoolPage.RunOf("dotnet test", "csharp", "Retirer.cs", service, "Assert.Equal() Failure … Actual: []");
+        BusyPoolPage.RunOf("dotnet test", "csharp", "Retirer.cs", service, "Assert.Equal() Failure … SortedSet<string> []");
 }
