@@ -24,8 +24,8 @@ internal static class BusyPoolPage
         {
             "correct" => (source, null),
             "reads one page" => (source.Replace("X-Nomad-NextToken", "X-Unknown", StringComparison.Ordinal), nothingTerminated),
-            "terminates early" => (WithoutLine(source, "/allocations"), "but found 1: ended-while-stopping"),
-            "purges at once" => (WithoutLine(source, "disconnected"), "but found 1: purged-while-alive"),
+            "terminates early" => (WithoutLine(source, "/allocations"), "but found 1: … ended-while-stopping"),
+            "purges at once" => (WithoutLine(source, "disconnected"), "but found 1: … purged-while-alive"),
             _ => throw new ArgumentOutOfRangeException(nameof(service)),
         };
         return new GuideRun(command, new Dictionary<string, string> { [test.File!] = test.Text, [standIn] = code }, failure);

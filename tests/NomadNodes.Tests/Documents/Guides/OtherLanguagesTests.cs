@@ -57,6 +57,14 @@ public sealed class OtherLanguagesTests
         return FollowAsync([run], run.Failure is null ? "1 passed" : "1 failed");
     }
 
+    [ToolsFact("pytest")]
+    public Task PythonInABusyPool_FindsAFieldThatLinuxServersOmit()
+    {
+        var run = BusyPoolPage.RunOf("pytest -p pytest_nomadnodes", "python", "retirer.py", "correct")
+            .With("retirer.py", "node[\"NodeClass\"]", "node[\"NodeResources\"] or node[\"NodeClass\"]");
+        return FollowAsync([run with { Failure = "KeyError: 'NodeResources'" }], "1 failed");
+    }
+
     /// <summary>A whole sweep takes minutes, so this one has a single run.</summary>
     [ToolsFact("sh", "pytest")]
     public async Task PythonInABusyPool_CanBeSwept()
