@@ -44,6 +44,8 @@ public sealed class BusyPoolTests
                 private static async Task OldNodesAreRetired(SweepRun run)
                 """)
             .With(File, start, "var nomad = run.Nomad;")
+            // The sweep would also inject its failures into the test's own requests, unless these are hidden.
+            .With(File, "var service = new", "await nomad.Requests.ShouldHaveAsync(\"WRITE\", \"/v1/*\", count: 0); var service = new")
             .With(File, "var service = new", "run.StartService(stop => new")
             .With(File, ".RunAsync();", ".RunAsync(stop));")
             .With(File, "RunForAsync(service,", "RunForAsync(run.Service,"));

@@ -213,7 +213,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     {
         await PlayAsync("drain 5m purge");
 
-        Assert.Contains("wait until the node is down", Assert.Single(await HintsAsync()).Text, StringComparison.Ordinal);
+        Assert.Contains("until the node is down or disconnected", Assert.Single(await HintsAsync()).Text, StringComparison.Ordinal);
     }
 
     private async Task PlayAsync(string steps)

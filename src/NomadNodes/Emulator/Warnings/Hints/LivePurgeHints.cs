@@ -21,7 +21,7 @@ internal sealed class LivePurgeHints(ClusterWarnings warnings, NodeAgentStates a
                 warnings.Report(HintKind.PurgedWhileAlive, subject: "", (node, purge), static seen => new Mistake(
                     $"The node {NodeText.NameOf(seen.node)} was purged while its machine ran. On a real cluster, it registers again.",
                     RequestText.Of(seen.purge),
-                    "Terminate the machine before the purge, and wait until the node is down. "
+                    "Terminate the machine before the purge, and wait until the node is down or disconnected. "
                         + "In a test, let the fake cloud terminate the node with ByService: true."));
             }
         }
