@@ -3,7 +3,7 @@ using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
 
-/// <summary>Runs the .NET test of docs/busy-pool.md. OtherLanguagesTests runs those for Python and Go.</summary>
+/// <summary>Runs the .NET test of docs/busy-pool.md. BusyPoolPageTests runs those for Python and Go.</summary>
 [Trait("Suite", "Full")]
 public sealed class BusyPoolTests
 {
@@ -20,7 +20,7 @@ public sealed class BusyPoolTests
 
     [Theory]
     [InlineData("deadline.TotalNanoseconds", "deadline.Ticks", "but found 1: forced-drain")]
-    [InlineData("\"old\", \"ready\", \"eligible\"", "\"old\", _, \"eligible\"", "Assert.Equal() Failure")]
+    [InlineData("\"old\", \"ready\", \"eligible\"", "\"old\", _, \"eligible\"", "Collections differ … SortedSet<string> [… -c1a7-")]
     [InlineData("var path =", CancelAllDrains + "var path =", "Assert.Equal() Failure … Expected: 2 Actual: 0")]
     public Task Test_FindsAFurtherBug(string correct, string wrong, string failure) =>
         GuideTests.FollowAsync(RunOf("correct").With("Retirer.cs", correct, wrong) with { Failure = failure });

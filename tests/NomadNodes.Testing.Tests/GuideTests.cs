@@ -49,9 +49,11 @@ public sealed class GuideTests
 
     /// <summary>A tick is 100 ns, so this deadline is 18 s.</summary>
     [Fact]
-    public Task FirstTest_FindsADeadlineInTicks() => FollowAsync(
-        Guide.RunsOf("first-test.md")[^1].With("Maintenance.cs", "3_600_000_000_000", "TimeSpan.FromMinutes(30).Ticks")
-            with { Failure = "forced-drain" });
+    public Task FirstTest_FindsADeadlineInTicks()
+    {
+        var run = Guide.RunsOf("first-test.md")[^1].With("Maintenance.cs", "3_600_000_000_000", "TimeSpan.FromMinutes(30).Ticks");
+        return FollowAsync(run with { Failure = "forced-drain" });
+    }
 
     internal static async Task FollowAsync(GuideRun run)
     {

@@ -5,8 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>
-/// Saves the files of the guides for Python, Go and other languages, and those of the busy pool, and runs their commands.
-/// Only the full suite runs their sweeps.
+/// Saves the files of the guides for Python, Go and other languages, and runs their commands. Only the full suite runs their sweeps.
 /// </summary>
 [Trait("Suite", "Full")]
 public sealed class OtherLanguagesTests
@@ -47,46 +46,6 @@ public sealed class OtherLanguagesTests
         var command = CommandPage.Named("docs/troubleshooting.md").BlockWith("go test").Text.Trim();
 
         await FollowAsync([first, first with { Command = command }], "=== CONT  TestDrainNeedsNoForce");
-    }
-
-    [ToolsTheory("pytest")]
-    [MemberData(nameof(BusyPoolPage.Services), MemberType = typeof(BusyPoolPage))]
-    public Task PythonInABusyPool_PassesOnlyTheCorrectService(string service)
-    {
-        var run = BusyPoolPage.RunOf("pytest -p pytest_nomadnodes", "python", "retirer.py", service, "assert [] ==");
-        return FollowAsync([run], run.Failure is null ? "1 passed" : "1 failed");
-    }
-
-    [ToolsFact("pytest")]
-    public Task PythonInABusyPool_FindsAFieldThatLinuxServersOmit()
-    {
-        var run = BusyPoolPage.RunOf("pytest -p pytest_nomadnodes", "python", "retirer.py", "correct")
-            .With("retirer.py", "node[\"NodeClass\"]", "node[\"NodeResources\"] or node[\"NodeClass\"]");
-        return FollowAsync([run with { Failure = "KeyError: 'NodeResources'" }], "1 failed");
-    }
-
-    /// <summary>A whole sweep takes minutes, so this one has a single run.</summary>
-    [ToolsFact("sh", "pytest")]
-    public async Task PythonInABusyPool_CanBeSwept()
-    {
-        var command = CodeBlock.AllOf(BusyPoolPage.Path, "bash").Single().Text
-            .Replace(" -- ", " --sweep-only 'WRITE /v1/node/:id/drain#2:no-quorum' -- ", StringComparison.Ordinal);
-        using var terminal = new Terminal();
-        terminal.Directory.Environment["PYTEST_ADDOPTS"] = "-p pytest_nomadnodes";
-        foreach (var (name, content) in BusyPoolPage.RunOf(command, "python", "retirer.py", "correct").Files)
-        {
-            await terminal.SaveAsync(name, content);
-        }
-
-        Assert.Contains("The sweep has passed.", await terminal.RunAsync(command), StringComparison.Ordinal);
-    }
-
-    [NewGoTheory]
-    [MemberData(nameof(BusyPoolPage.Services), MemberType = typeof(BusyPoolPage))]
-    public Task GoInABusyPool_PassesOnlyTheCorrectService(string service)
-    {
-        var run = BusyPoolPage.RunOf(Guide.RunsOf("go.md")[0].Command, "go", "retirer.go", service, "has terminated [],");
-        return FollowAsync([run], run.Failure is null ? "ok " : "--- FAIL");
     }
 
     [NewGoFact]
@@ -138,7 +97,7 @@ public sealed class OtherLanguagesTests
     private static Task FollowAsync(string page, string runner, string sign) =>
         FollowAsync(Guide.RunsOf(page).FindAll(run => run.Command.Contains(runner, StringComparison.Ordinal)), sign);
 
-    private static async Task FollowAsync(List<GuideRun> runs, string sign)
+    internal static async Task FollowAsync(List<GuideRun> runs, string sign)
     {
         using var directory = new AgentDirectory();
         var last = "";
