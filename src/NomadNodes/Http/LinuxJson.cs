@@ -28,8 +28,11 @@ internal sealed class LinuxJson
     // Each begins with a string, unlike a map of records that has the same first key.
     private static readonly byte[][] StartsOfOrderedRecords =
     [
-        .. new[] { "ExpirationTTL", "MaxTokenTTL", "LastContactThreshold", "LastContact", "use" }
-            .Select(static first => Encoding.UTF8.GetBytes($"{{\"{first}\":\"")),
+        [.. "{\"ExpirationTTL\":\""u8],
+        [.. "{\"MaxTokenTTL\":\""u8],
+        [.. "{\"LastContactThreshold\":\""u8],
+        [.. "{\"LastContact\":\""u8],
+        [.. "{\"use\":\"sig\""u8],
     ];
 
     private readonly byte[] _input;

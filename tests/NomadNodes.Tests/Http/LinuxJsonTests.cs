@@ -12,7 +12,7 @@ public sealed class LinuxJsonTests
     [InlineData("""{"IDs":1,"Id":2,"ID":3,"ID 2":4}""", """{"ID":3,"ID 2":4,"IDs":1,"Id":2}""")]
     [InlineData("""{"ü":"\u003c\"}","a\"":"<é\\"}""", """{"a\"":"<é\\","ü":"\u003c\"}"}""")]
     [InlineData("{\"Index\":1,\"Events\":[]}\n", "{\"Events\":[],\"Index\":1}\n")]
-    [InlineData("""{"use":{"b":1,"a":2}}""", """{"use":{"a":2,"b":1}}""")]
+    [InlineData("""{"LastContact":{"use":"b","a":2}}""", """{"LastContact":{"a":2,"use":"b"}}""")]
     public void Members_AreSortedByTheirBytes_AndValuesStay(string json, string expected) => Assert.Equal(expected, Convert(json));
 
     [Theory]

@@ -41,7 +41,7 @@ public sealed class VersionSettingTests
     [InlineData("", "", "2.0.6-dev", "2.0.6", false)]
     [InlineData("2.0.1", null, "2.0.1", "2.0.1", false)]
     [InlineData("2.0-linux", null, "2.0.6-dev", "2.0.6", false)]
-    [InlineData("1.11.3-Linux", null, "1.11.3", "1.11.3", false)]
+    [InlineData("1.11.3-Linux+ent", null, "1.11.3+ent", "1.11.3", false)]
     [InlineData("1.9.7+ent-linux", null, "1.9.7+ent", "1.9.7", true)]
     [InlineData("1.9", null, "1.9.7", "1.9.7", true)]
     [InlineData("v1.7.2+ent", null, "1.7.2+ent", "1.7.2", true)]

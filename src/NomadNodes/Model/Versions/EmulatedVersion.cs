@@ -67,9 +67,12 @@ internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label
         return null;
     }
 
-    // Letter case is ignored, because 1.11.3-Linux would otherwise pass as a prerelease with the default form.
-    private static (string Number, string Suffix) Split(string text) =>
-        text.EndsWith(LinuxSuffix, StringComparison.OrdinalIgnoreCase) ? (text[..^LinuxSuffix.Length], LinuxSuffix) : (text, "");
+    // Any place and letter case count, because 1.11.3-Linux+ent would otherwise pass as a prerelease with the default form.
+    private static (string Number, string Suffix) Split(string text)
+    {
+        var number = text.Replace(LinuxSuffix, "", StringComparison.OrdinalIgnoreCase);
+        return (number, number == text ? "" : LinuxSuffix);
+    }
 
     private static SoftwareVersion? Read(string text) =>
         SoftwareVersion.Parse(text, strict: true) is ({ GivenSegments: 3 } or { GivenSegments: 2, IsPrerelease: false }) and var version
