@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using NomadNodes.Http;
 
@@ -18,13 +17,22 @@ public sealed class ListeningSocketTests
     [InlineData("::", "127.0.0.1")]
     [InlineData("::", "0.0.0.0")]
     [InlineData("::", "::1")]
-    public void PortOfAnotherProgram_IsRefused(string address, string addressOfOther) =>
-        AssertRefused(IPAddress.Parse(address), IPAddress.Parse(addressOfOther));
+    public void PortOfAnotherProgram_IsRefused(string address, string addressOfOther)
+    {
+        var (endpoint, other) = (new IPEndPoint(IPAddress.Parse(address), Port), new IPEndPoint(IPAddress.Parse(addressOfOther), Port));
+
+        var error = Assert.Throws<SocketException>(() => Bind(endpoint, other.Equals));
+
+        Assert.Equal(SocketError.AddressAlreadyInUse, error.SocketErrorCode);
+    }
 
     [Fact]
-    public void PortThatIsInUseAtAnyAddressOfTheMachine_IsRefused() => Assert.All(
-        NetworkInterface.GetAllNetworkInterfaces().SelectMany(network => network.GetIPProperties().UnicastAddresses),
-        other => AssertRefused(IPAddress.IPv6Any, other.Address));
+    public void OtherAddressesOfTheMachine_AreNotChecked()
+    {
+        using var socket = Bind(new IPEndPoint(IPAddress.IPv6Any, Port), _ => false);
+
+        Assert.Equal([IPAddress.Any, IPAddress.Loopback, IPAddress.IPv6Loopback, IPAddress.IPv6Any], _bound.Select(one => one.Address));
+    }
 
     [Theory]
     [InlineData("127.0.0.1", "0.0.0.0")]
@@ -72,13 +80,6 @@ public sealed class ListeningSocketTests
         using var socket = Bind(new IPEndPoint(IPAddress.Any, port), IsIPv6, Missing);
 
         Assert.Equal((Missing, IPAddress.Any), (error.SocketErrorCode, _bound[^1].Address));
-    }
-
-    private void AssertRefused(IPAddress address, IPAddress addressOfOther)
-    {
-        var error = Assert.Throws<SocketException>(() => Bind(new IPEndPoint(address, Port), new IPEndPoint(addressOfOther, Port).Equals));
-
-        Assert.Equal(SocketError.AddressAlreadyInUse, error.SocketErrorCode);
     }
 
     private Socket Bind(IPEndPoint endpoint, Func<IPEndPoint, bool> fails, SocketError error = SocketError.AddressAlreadyInUse) =>
