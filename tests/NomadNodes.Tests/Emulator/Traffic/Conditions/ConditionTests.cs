@@ -201,6 +201,23 @@ public sealed class ConditionTests : IAsyncLifetime
         Assert.Equal("ineligible", Text((await _server.GetAsync("/v1/nodes")).Json[0], "SchedulingEligibility"));
     }
 
+    [Theory]
+    [InlineData(false, 500)]
+    [InlineData(true, 204)]
+    public async Task WriteWithStatus204_AlsoWaitsForTheQuorum(bool quorumReturnsInTime, int status)
+    {
+        await _server.SendAsync("PUT", "/v1/var/a", """{"Items": {"k": "v"}}""");
+        await _server.SetAsync("""{"NoQuorum": true, "Gradual": true}""");
+
+        var deletion = await _server.BeginAsync("DELETE", "/v1/var/a");
+        Assert.False(deletion.IsCompleted);
+        await (quorumReturnsInTime ? _server.SetAsync("{}") : _server.AdvanceAsync(0.7));
+
+        Assert.Equal(status, (await deletion).Status);
+        await _server.SetAsync("{}");
+        Assert.Equal(404, (await _server.GetAsync("/v1/var/a")).Status);
+    }
+
     [Fact]
     public async Task NoQuorum_PausesTheSimulation()
     {
