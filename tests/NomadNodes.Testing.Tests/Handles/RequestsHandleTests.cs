@@ -1,4 +1,5 @@
 using System.Text;
+using Microsoft.AspNetCore.Builder;
 using NomadNodes.Testing.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
@@ -45,7 +46,19 @@ public sealed class RequestsHandleTests
         Assert.NotEmpty(request.Token);
         Assert.DoesNotContain(nomad.Token, request.Headers.Values);
         Assert.True(request.Index > 0);
-        Assert.Equal(("", false), (request.Fault, request.BodyTruncated));
+        Assert.Equal(("", false, true), (request.Fault, request.BodyTruncated, request.Accepted));
+    }
+
+    [Fact]
+    public async Task ServerWithoutTheFieldAccepted_HasNoAcceptedWrite()
+    {
+        const string Journal = """{"Requests": [{"Sequence": 1, "Method": "PUT", "Path": "/v1/node/pools", "Status": 500}], "Last": 1}""";
+        await using var older = await OtherServer.StartAsync(app => app.MapGet("/_emulator/requests", () => Journal));
+        await using var nomad = NomadServer.Connect(older.Address);
+
+        var request = Assert.Single(await nomad.Requests.ListAsync());
+
+        Assert.Equal((500, false), (request.Status, request.Accepted));
     }
 
     [Fact]

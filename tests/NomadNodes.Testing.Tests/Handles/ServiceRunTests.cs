@@ -233,6 +233,54 @@ public sealed class ServiceRunTests
     }
 
     [Fact]
+    public async Task FailureOfTheService_NamesTheEffect_AlsoIfTheJournalKeepsOneRequest()
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+        {
+            o.Clock = ClockMode.Manual;
+            o.Adjust = settings => settings with { Journal = new JournalSettings { Capacity = 1 } };
+        });
+        using var client = nomad.CreateClient();
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/pools", Status = 500, AfterWrite = true });
+        using var response = await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" });
+
+        Assert.EndsWith(", but it took effect", await DescribeFailureAsync(nomad));
+    }
+
+    [Theory]
+    [InlineData("GET", "/v1/nodes")]
+    [InlineData("POST", "/v1/jobs/statuses")]
+    public async Task FailureOfTheService_PassesOverAWatchThatItHasClosed(string method, string path)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        using var stop = new CancellationTokenSource();
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/pools", Status = 500, AfterWrite = true });
+        using var response = await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" });
+        using var request = new HttpRequestMessage(new HttpMethod(method), $"{path}?index=1000");
+        var watch = client.SendAsync(request, stop.Token);
+        await nomad.Requests.WaitForAsync("WATCH", path);
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
+        await nomad.Requests.WaitForAsync(new RequestFilter { Status = 0 });
+
+        Assert.EndsWith("1: PUT /v1/node/pools: 500 Internal Server Error, but it took effect", await DescribeFailureAsync(nomad));
+    }
+
+    [Fact]
+    public async Task FailureOfTheService_NamesAReadThatTheServerHasDropped()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/nodes", Drop = true });
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => client.GetStringAsync("/v1/nodes"));
+
+        Assert.EndsWith("GET /v1/nodes: no response", await DescribeFailureAsync(nomad));
+    }
+
+    [Fact]
     public async Task RunningClock_IsRejected()
     {
         await using var nomad = await NomadServer.StartAsync();
@@ -255,6 +303,12 @@ public sealed class ServiceRunTests
             () => nomad.Clock.RunAsync(Task.FromException(new InvalidOperationException("broken"))));
 
         Assert.StartsWith("The service has failed: broken", error.Message, StringComparison.Ordinal);
+    }
+
+    private static async Task<string> DescribeFailureAsync(NomadServer nomad)
+    {
+        var service = Task.FromException(new InvalidOperationException("broken"));
+        return (await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(service))).Message;
     }
 
     private static async Task<JsonNode> StepAsync(HttpClient client, string timeout)

@@ -7,7 +7,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-/// <summary>A failure says of a write with an error, or without a response, whether it took effect.</summary>
+/// <summary>The journal and a failure say of a write with an error, or without a response, whether it took effect.</summary>
 public sealed class FailedWriteTests : WarningTest
 {
     private const string Ineligible = """{"Eligibility": "ineligible"}""";
@@ -65,6 +65,7 @@ public sealed class FailedWriteTests : WarningTest
         var text = (await Server.SendOkAsync("GET", "/_emulator/explanation")).GetProperty("Text").ToString();
         Assert.Contains($"PUT {target}: 500", text, StringComparison.Ordinal);
         Assert.Equal(tookEffect, text.Contains(", but it took effect", StringComparison.Ordinal));
+        Assert.Equal(tookEffect, await IsAcceptedAsync());
     }
 
     [Theory]
@@ -77,6 +78,57 @@ public sealed class FailedWriteTests : WarningTest
         (await BeginWriteAsync(Ineligible)).Dispose();
 
         await AssertEffectAsync(tookEffect: true);
+    }
+
+    /// <summary>The real time stands still, so the endpoint cannot finish its response.</summary>
+    [Theory]
+    [InlineData("\"ResponseDelay\": \"1h\"")]
+    [InlineData("\"BytesPerSecond\": 1")]
+    public async Task WriteWithASlowResponse_IsAccepted_BeforeAndAfterItsClientLeaves(string effect)
+    {
+        await AddFaultAsync(effect);
+
+        using (await BeginWriteAsync(Ineligible))
+        {
+            await Timeouts.WaitUntilAsync(() => Server.Cluster.Get<RequestJournal>().Read(new JournalQuery()).Entries[^1].IsAcceptedWrite);
+        }
+
+        await AllRequestsHaveEndedAsync();
+        Assert.True(await IsAcceptedAsync());
+    }
+
+    [Fact]
+    public async Task WriteWithATruncatedResponse_IsAccepted()
+    {
+        await AddFaultAsync("\"Truncate\": 3");
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => Server.SendAsync("PUT", Eligibility, Ineligible));
+
+        Assert.True(await IsAcceptedAsync());
+    }
+
+    [Fact]
+    public async Task ResponseThatAFaultRuleSupplies_AcceptsNothing()
+    {
+        await AddFaultAsync("\"Status\": 200, \"Text\": \"{}\"");
+
+        await Server.SendOkAsync("PUT", Eligibility, Ineligible);
+
+        Assert.False(await IsAcceptedAsync());
+    }
+
+    [Theory]
+    [InlineData("PUT", "/v1/node/{0}/eligibility", """{"Eligibility": "eligible"}""", true)]
+    [InlineData("DELETE", "/v1/var/missing", null, true)]
+    [InlineData("GET", "/v1/nodes", null, false)]
+    [InlineData("POST", "/v1/search", """{"Prefix": "a", "Context": "all"}""", false)]
+    [InlineData("POST", "/v1/validate/job", """{"Job": {"ID": "web"}}""", false)]
+    public async Task SuccessWithoutAChange_IsAccepted_OnlyForAWrite(string method, string path, string? body, bool isAccepted)
+    {
+        var (status, _) = await Server.SendAsync(method, path.Replace("{0}", Nodes[0], StringComparison.Ordinal), body);
+
+        Assert.InRange((int)status, 200, 204);
+        Assert.Equal(isAccepted, await IsAcceptedAsync());
     }
 
     [Fact]
@@ -130,6 +182,13 @@ public sealed class FailedWriteTests : WarningTest
     private Task<JsonElement> AddFaultAsync(string effect) =>
         Server.SendOkAsync("POST", "/_emulator/faults", $$"""{"Path": "/v1/node/*/eligibility", {{effect}}}""");
 
+    /// <summary>Reads the field of the last request in the journal.</summary>
+    private async Task<bool> IsAcceptedAsync()
+    {
+        var requests = (await Server.SendOkAsync("GET", "/_emulator/requests")).GetProperty("Requests");
+        return requests.EnumerateArray().Last().GetProperty("Accepted").GetBoolean();
+    }
+
     private async Task<TcpClient> BeginWriteAsync(string body, int? length = null)
     {
         var client = new TcpClient();
@@ -150,6 +209,7 @@ public sealed class FailedWriteTests : WarningTest
             Assert.All(lines, line => Assert.Equal(tookEffect, line.Contains(", but it took effect", StringComparison.Ordinal)));
         }
 
+        Assert.Equal(tookEffect, await IsAcceptedAsync());
         var node = await Server.ReadNodeAsync(Nodes[0]);
         Assert.Equal(tookEffect ? "ineligible" : "eligible", node.GetProperty("SchedulingEligibility").GetString());
     }

@@ -6,7 +6,7 @@ namespace NomadNodes.Emulator;
 internal static class RequestDocs
 {
     private const string Found =
-        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms", "Route": "/v1/node/:id/drain", "ClusterTime": "2026-01-01T00:10:00+00:00"}], "Last": 1, "Dropped": 0}""";
+        """{"Requests": [{"Sequence": 1, "Time": "2026-11-22T09:45:00+00:00", "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Query": "namespace=default", "Headers": {"Host": "localhost:4646"}, "Body": "{\"MarkEligible\": true}", "BodyTruncated": false, "Token": "", "Fault": "", "Condition": "", "Status": 200, "Error": "", "Index": 22, "Duration": "1.2ms", "Route": "/v1/node/:id/drain", "ClusterTime": "2026-01-01T00:10:00+00:00", "Accepted": true}], "Last": 1, "Dropped": 0}""";
 
     private const string Evidence = """
         The result can also be unknown because a request was redacted or truncated. If the journal has dropped requests, raise the setting
@@ -87,7 +87,9 @@ internal static class RequestDocs
             * `Condition` lists the injected failures that affected the request: `follower`, `lagging`, `no quorum`, `election`,
               `interrupted`, `machine off` or `connection limit`. After a restore with `AsNomad`, it has `restored` until the first write.
             * `Status` is null until the response starts, and is set before the client receives it. It is 0 if the connection closed without
-              a response. In that case, a write can still have taken effect.
+              a response.
+            * `Accepted` is true for a write that its endpoint has accepted, whatever the client received, and even if nothing had to
+              change. It is false for a read, a plan and a validation, and while the endpoint has no result.
             * `Error` is the body of a response with a status of 400 or higher, up to 2 KB.
             * `Index` is the `X-Nomad-Index` that the server sent.
 

@@ -34,9 +34,23 @@ internal sealed class RequestRecorder(
     /// <summary>Notes the result of a write's endpoint, because a fault, an outage or the client's timeout can hide it afterwards.</summary>
     public static RequestDelegate NoteAcceptance(JournalEntry entry, RequestDelegate endpoint) => async context =>
     {
+        var isNoted = false;
+        // The client can have the response before the endpoint returns. A response that is withheld or empty starts only afterwards.
+        context.Response.OnStarting(NoteOnce);
         await endpoint(context);
-        entry.IsAcceptedWrite = context.Response.StatusCode is >= StatusCodes.Status200OK and < StatusCodes.Status300MultipleChoices
-            && context.Features.Get<UnappliedWrite>() is null;
+        await NoteOnce();
+
+        Task NoteOnce()
+        {
+            if (!isNoted)
+            {
+                isNoted = true;
+                entry.IsAcceptedWrite = context.Response.StatusCode is >= StatusCodes.Status200OK and < StatusCodes.Status300MultipleChoices
+                    && context.Features.Get<UnappliedWrite>() is null;
+            }
+
+            return Task.CompletedTask;
+        }
     };
 
     /// <summary>Lets the history name the request as the cause of its writes.</summary>

@@ -23,7 +23,7 @@ public sealed class RequestsTests : JournalTest
         Assert.Equal(
             [
                 "Sequence", "Time", "Method", "Path", "Query", "Headers", "Body",
-                "BodyTruncated", "Token", "Fault", "Condition", "Status", "Error", "Index", "Duration", "Route", "ClusterTime",
+                "BodyTruncated", "Token", "Fault", "Condition", "Status", "Error", "Index", "Duration", "Route", "ClusterTime", "Accepted",
             ],
             request.EnumerateObject().Select(member => member.Name));
         Assert.Equal("PUT", request.GetProperty("Method").GetString());
