@@ -11,6 +11,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     private const string Failed = "after its drain request had failed";
     private const string Canceled = "was turned off after its drain was canceled";
     private const string Purged = "was made ineligible, turned off while it ran 2 allocation(s) of web, and purged";
+    private const long Hour = 3_600_000_000_000;
 
     [Theory]
     [InlineData("terminate:true", NoDrain)]
@@ -82,6 +83,47 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
 
         Assert.Empty(await WarningsAsync());
         Assert.Empty(await HintsAsync());
+    }
+
+    [Theory]
+    [InlineData("silence 1m", "purge")]
+    [InlineData("silence 1m", "terminate")]
+    [InlineData("silence 1m", "reboot")]
+    [InlineData("silence 1m drain 1m", "purge")]
+    [InlineData("silence 1m drain 1m", "terminate")]
+    [InlineData("silence 1m drain 1m", "reboot")]
+    [InlineData("drain silence 1m", "terminate")]
+    [InlineData("drain silence 1m", "reboot")]
+    [InlineData("drain silence 1m terminate:true", "purge")]
+    public async Task EndOfADisconnectedNode_HasNoWarningAndNoHint(string disconnection, string end)
+    {
+        await PlayAsync(disconnection, lostAfter: Hour);
+        Assert.Equal("disconnected", (await Server.ReadNodeAsync(Nodes[0])).GetProperty("Status").GetString());
+
+        await TakeAsync(end, byService: "true");
+
+        Assert.Empty(await WarningsAsync());
+        Assert.Empty(await HintsAsync());
+    }
+
+    /// <summary>An allocation that was stopped before the disconnection stays <c>running</c>, and the others become unknown.</summary>
+    [Fact]
+    public async Task PurgeOfADisconnectedNode_IsReported_ForAnAllocationThatWasStopping()
+    {
+        await PlayAsync("drain silence 1m purge", lostAfter: Hour);
+
+        Assert.Contains("purged while it ran 1 allocation(s)", (await SingleAsync("removed-while-running")).Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("purge")]
+    [InlineData("terminate:true")]
+    [InlineData("reboot:true")]
+    public async Task EndOfAReadyNode_IsReported_AlsoIfItsJobMayDisconnect(string end)
+    {
+        await PlayAsync(end, lostAfter: Hour);
+
+        await SingleAsync("removed-while-running");
     }
 
     [Theory]
@@ -216,10 +258,11 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
         Assert.Contains("until the node is down or disconnected", Assert.Single(await HintsAsync()).Text, StringComparison.Ordinal);
     }
 
-    private async Task PlayAsync(string steps)
+    private async Task PlayAsync(string steps, long? lostAfter = null)
     {
         var task = new { Name = "t", Driver = "docker", KillTimeout = 25_000_000_000, Config = new { kill_after = "20s" } };
-        var job = new { ID = "web", TaskGroups = new[] { new { Name = "g", Count = 6, Tasks = new[] { task } } } };
+        var disconnect = lostAfter is null ? null : new { LostAfter = lostAfter };
+        var job = new { ID = "web", TaskGroups = new[] { new { Name = "g", Count = 6, Disconnect = disconnect, Tasks = new[] { task } } } };
         await Server.SendOkAsync("PUT", "/v1/jobs", JsonSerializer.Serialize(new { Job = job }));
         await AdvanceAsync("1m");
         foreach (var step in steps.Split(' '))
