@@ -20,6 +20,10 @@ public sealed class BusyPoolTests
         await WaitForAsync(path, state => (string?)state["Attributes"]!["kernel.version"] == "6.12", stop);
         """;
 
+    private const string MakeEligibleLater = $$"""
+        async Task MakeEligibleLaterAsync() { await Task.Delay(TimeSpan.FromMinutes(1), time, stop); {{MakeEligible}} }
+        """;
+
     private const string CancelAllDrains = """
         foreach (var other in (await ListNodesAsync(stop)).Where(other => (bool)other["Drain"]!))
         {
@@ -77,18 +81,27 @@ public sealed class BusyPoolTests
     [InlineData(WaitForKernel + MakeEligible, null)]
     [InlineData(WaitForKernel, "there is no eligible after ready")]
     [InlineData(MakeEligible + WaitForKernel, "there is no eligible after ready")]
-    public Task TestForReboots_PassesOnlyTheCorrectService(string afterReboot, string? failure)
+    public Task TestForReboots_PassesOnlyTheCorrectService(string afterReboot, string? failure) =>
+        GuideTests.FollowAsync(WithReboots(RunOf("correct"), afterReboot, unavailable: 1) with { Failure = failure });
+
+    /// <summary>Follows that row, and the row "chooses nodes by something other than a class".</summary>
+    [Theory]
+    [InlineData(WaitForKernel + MakeEligible, 2, null)]
+    [InlineData(WaitForKernel + MakeEligible, 1, "Expected at most 1 node(s) to be unavailable")]
+    [InlineData(WaitForKernel + "_ = MakeEligibleLaterAsync();" + MakeEligibleLater, 2, "Expected at most 2 node(s) to be unavailable")]
+    public Task TestForRebootsByAnAttribute_CountsTheDownNode(string afterReboot, int unavailable, string? failure) =>
+        GuideTests.FollowAsync(WithReboots(ByAnAttribute(isDownNodeOlder: true), afterReboot, unavailable) with { Failure = failure });
+
+    [Theory]
+    [InlineData(true, "there is no drain-completed")]
+    [InlineData(false, null)]
+    public Task DownNode_FindsTheUseOfTheOldestRecord_OnlyIfItIsOlder(bool isDownNodeOlder, string? failure)
     {
-        const string Reboot = """
-            RebootAsync(id, byService: true, joinAfter: TimeSpan.FromMinutes(2),
-                extraAttributes: new Dictionary<string, string> { ["kernel.version"] = "6.12" })
+        const string OldestOfEachMachine = """
+            return [.. nodes.OrderBy(node => (long)node["CreateIndex"]!)
+                .DistinctBy(node => (string?)(node["Attributes"]?["machine"] ?? node["ID"]))];
             """;
-        var run = RunOf("correct")
-            .With(Test, "TerminateAsync(id, byService: true)", Reboot)
-            .With(Test, "\"removed\"", "\"ready\", \"eligible\"")
-            .With(Test, "ShouldHaveDrainedBeforeRemovalAsync()", "ShouldHaveBeenUnavailableAtMostAsync(1)")
-            .With(Service, WaitUntilDown, "")
-            .With(Service, Purge, afterReboot);
+        var run = ByAnAttribute(isDownNodeOlder).With(Service, "return nodes;", OldestOfEachMachine);
 
         return GuideTests.FollowAsync(run with { Failure = failure });
     }
@@ -123,6 +136,39 @@ public sealed class BusyPoolTests
     {
         await GuideTests.FollowAsync(run with { Failure = failure });
         await GuideTests.FollowAsync(run.With(Test, partOfTest, ""));
+    }
+
+    private static GuideRun WithReboots(GuideRun run, string afterReboot, int unavailable)
+    {
+        const string Reboot = """
+            RebootAsync(id, byService: true, joinAfter: TimeSpan.FromMinutes(2),
+                extraAttributes: new Dictionary<string, string> { ["kernel.version"] = "6.12" })
+            """;
+        return run
+            .With(Test, "TerminateAsync(id, byService: true)", Reboot)
+            .With(Test, "\"removed\"", "\"ready\", \"eligible\"")
+            .With(Test, "ShouldHaveDrainedBeforeRemovalAsync()", $"ShouldHaveBeenUnavailableAtMostAsync({unavailable})")
+            .With(Service, WaitUntilDown, "")
+            .With(Service, Purge, afterReboot);
+    }
+
+    /// <summary>The correct service chooses its nodes by their kernel, which only the read of each node shows.</summary>
+    private static GuideRun ByAnAttribute(bool isDownNodeOlder)
+    {
+        const string AddDownNode = """
+            await nomad.Nodes.AddAsync(n => n.WithId("00000000-0000-0000-0000-000000000001").WithStatus("down")
+                .WithExtraAttribute("kernel.version", "5.10").WithExtraAttribute("machine", "m0"));
+            """;
+        const string ReadEachNode = """
+            foreach (var stub in page!.AsArray()) nodes.Add((await SendAsync($"/v1/node/{stub!["ID"]}", null, stop)).Result!);
+            """;
+        var afterDownNode = isDownNodeOlder ? "var old =" : "var spreads =";
+        return RunOf("correct")
+            .With(Test, "WithClass(\"old\")", """WithExtraAttribute("kernel.version", "5.10").WithExtraAttribute("machine", $"m{i}")""")
+            .With(Test, afterDownNode, AddDownNode + afterDownNode)
+            .With(Service, "nodes.AddRange(page!.AsArray()!);", ReadEachNode)
+            .With(Service, "node[\"NodeClass\"]", "node[\"Attributes\"]?[\"kernel.version\"]")
+            .With(Service, "is (\"old\",", "is (\"5.10\",");
     }
 
     private static GuideRun RunOf(string service) => BusyPoolPage.RunOf("dotnet test", "csharp", Service, service);

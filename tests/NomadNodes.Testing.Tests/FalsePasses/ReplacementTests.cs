@@ -34,32 +34,41 @@ public sealed class ReplacementTests
     }
 
     [Theory]
-    [InlineData(ReplacementWait.BeforeTheTermination, null)]
-    [InlineData(ReplacementWait.TakesAnErrorForSuccess, TwoAreMissing)]
-    public async Task Outage_FindsAnErrorThatCountsAsSuccess(ReplacementWait wait, string? failure)
+    [InlineData(ReplacementWait.BeforeTheTermination, false, null)]
+    [InlineData(ReplacementWait.TakesAnErrorForSuccess, false, TwoAreMissing)]
+    [InlineData(ReplacementWait.TakesAnErrorForSuccess, true, null)]
+    public async Task FaultRule_FindsAnErrorThatCountsAsSuccess_WhichAnOutageHides(ReplacementWait wait, bool isOutage, string? failure)
     {
         await using var nomad = await StartAsync();
+        var minute = TimeSpan.FromMinutes(1);
 
         await ShouldEndWithAsync(failure, FollowRecipeAsync(nomad, async () =>
         {
             var service = RunServiceAsync(nomad, wait);
-            await nomad.Clock.RunForAsync(service, TimeSpan.FromMinutes(2));
-            await nomad.Condition.SetAsync(new ServerCondition { NoQuorum = true, For = TimeSpan.FromMinutes(1) });
+            await nomad.Clock.RunForAsync(service, 2 * minute);
+            await (isOutage
+                ? nomad.Condition.SetAsync(new ServerCondition { NoQuorum = true, For = minute })
+                : (Task)nomad.Faults.AddAsync(new FaultRule { Path = "/v1/job/*", Status = 500, For = minute }));
             return service;
         }));
     }
 
+    /// <summary>Each of the two runs finds a bug that the other one misses.</summary>
     [Theory]
-    [InlineData(ReplacementWait.BeforeTheTermination, null)]
-    [InlineData(ReplacementWait.IgnoresHealth, null)]
-    [InlineData(ReplacementWait.AcceptsPending, TwoAreMissing)]
-    public async Task SlowStart_FindsAPendingReplacementOnASpareNode(ReplacementWait wait, string? failure)
+    [InlineData(ReplacementWait.BeforeTheTermination, true, null)]
+    [InlineData(ReplacementWait.BeforeTheTermination, false, null)]
+    [InlineData(ReplacementWait.IgnoresHealth, true, null)]
+    [InlineData(ReplacementWait.AcceptsPending, true, TwoAreMissing)]
+    [InlineData(ReplacementWait.AcceptsPending, false, null)]
+    [InlineData(ReplacementWait.GoesOnAfterATimeout, true, null)]
+    [InlineData(ReplacementWait.GoesOnAfterATimeout, false, TwoAreMissing)]
+    public async Task SlowStart_NeedsARunWithAndWithoutASpareNode(ReplacementWait wait, bool hasSpareNode, string? failure)
     {
         await using var nomad = await StartAsync(startDelay: TimeSpan.FromMinutes(2));
 
         await ShouldEndWithAsync(failure, FollowRecipeAsync(nomad, async () =>
         {
-            await nomad.Nodes.AddAsync();
+            await (hasSpareNode ? nomad.Nodes.AddAsync() : Task.CompletedTask);
             return RunServiceAsync(nomad, wait);
         }));
     }

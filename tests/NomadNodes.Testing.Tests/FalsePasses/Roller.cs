@@ -31,8 +31,6 @@ internal sealed class Roller(HttpClient nomad, TimeProvider time, Func<string, T
         }
     }
 
-    private static string NameOf(JsonNode allocation) => $"{allocation["Namespace"]}/{allocation["Name"]}";
-
     private async Task RetireAsync(string id)
     {
         // Without a deadline, no drain is forced, so no warning can find a bug in place of the recipe.
@@ -61,16 +59,29 @@ internal sealed class Roller(HttpClient nomad, TimeProvider time, Func<string, T
 
     private async Task<bool> IsReplacedAsync(string id)
     {
-        var query = wait is ReplacementWait.ReadsOneNamespace ? "" : "?namespace=*";
-        using var response = await nomad.GetAsync($"/v1/allocations{query}");
-        if (!response.IsSuccessStatusCode)
+        if (await TryListAsync($"/v1/node/{id}/allocations") is not { } moved)
         {
-            return wait is ReplacementWait.TakesAnErrorForSuccess;
+            return false;
         }
 
-        var allocations = (await response.Content.ReadFromJsonAsync<JsonNode[]>())!;
-        var started = allocations.Where(HasStarted).Select(NameOf).ToHashSet();
-        return started.IsSupersetOf(allocations.Where(allocation => (string?)allocation["NodeID"] == id).Select(NameOf));
+        foreach (var old in moved.Where(old => wait is not ReplacementWait.ReadsOneNamespace || (string?)old["Namespace"] == "default"))
+        {
+            var ofJob = await TryListAsync($"/v1/job/{old["JobID"]}/allocations?namespace={old["Namespace"]}");
+            var isReplaced = ofJob?.Any(other => (string?)other["Name"] == (string?)old["Name"] && HasStarted(other))
+                ?? wait is ReplacementWait.TakesAnErrorForSuccess;
+            if (!isReplaced)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
+
+    private async Task<JsonNode[]?> TryListAsync(string path)
+    {
+        using var response = await nomad.GetAsync(path);
+        return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode[]>() : null;
     }
 
     private bool HasStarted(JsonNode allocation) => (string?)allocation["ClientStatus"] switch
