@@ -51,12 +51,15 @@ public sealed class ReplacementTests
                 : (Task)nomad.Faults.AddAsync(new FaultRule { Path = "/v1/job/*", Status = 500, For = minute }));
             return service;
         }));
+        await (isOutage ? Task.CompletedTask : nomad.Faults.ShouldHaveAppliedAsync());
     }
 
     /// <summary>Each of the two runs finds a bug that the other one misses.</summary>
     [Theory]
     [InlineData(ReplacementWait.BeforeTheTermination, true, null)]
     [InlineData(ReplacementWait.BeforeTheTermination, false, null)]
+    [InlineData(ReplacementWait.NeedsASpareNode, true, null)]
+    [InlineData(ReplacementWait.NeedsASpareNode, false, null)]
     [InlineData(ReplacementWait.IgnoresHealth, true, null)]
     [InlineData(ReplacementWait.AcceptsPending, true, TwoAreMissing)]
     [InlineData(ReplacementWait.AcceptsPending, false, null)]
@@ -66,11 +69,14 @@ public sealed class ReplacementTests
     {
         await using var nomad = await StartAsync(startDelay: TimeSpan.FromMinutes(2));
 
-        await ShouldEndWithAsync(failure, FollowRecipeAsync(nomad, async () =>
+        async Task<Task> StartServiceAsync()
         {
             await (hasSpareNode ? nomad.Nodes.AddAsync() : Task.CompletedTask);
             return RunServiceAsync(nomad, wait);
-        }));
+        }
+
+        var expectsADrain = hasSpareNode || wait is not ReplacementWait.NeedsASpareNode;
+        await ShouldEndWithAsync(failure, FollowRecipeAsync(nomad, StartServiceAsync, expectsADrain));
     }
 
     [Theory]
@@ -123,7 +129,8 @@ public sealed class ReplacementTests
 
     /// <param name="nomad">The cluster.</param>
     /// <param name="start">Starts the service, and returns its task.</param>
-    private static async Task FollowRecipeAsync(NomadServer nomad, Func<Task<Task>> start)
+    /// <param name="expectsADrain">False omits the check <c>drained-without-force</c>.</param>
+    private static async Task FollowRecipeAsync(NomadServer nomad, Func<Task<Task>> start, bool expectsADrain = true)
     {
         var poolSize = (await nomad.Nodes.ListAsync()).Count;
         using var setup = nomad.CreateClient();
@@ -134,7 +141,11 @@ public sealed class ReplacementTests
         var service = await start();
         await nomad.Clock.RunForAsync(service, TimeSpan.FromMinutes(15));
         await nomad.History.ShouldHaveRunAtLeastAsync("api", poolSize - 1, @namespace: "shop");
-        await nomad.History.ShouldHaveDrainedWithoutForceAsync();
+        if (expectsADrain)
+        {
+            await nomad.History.ShouldHaveDrainedWithoutForceAsync();
+        }
+
         await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
     }
 

@@ -3,12 +3,13 @@ using System.Text.Json.Nodes;
 
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
-/// <summary>How a <see cref="Roller"/> waits for replacements. The first three ways are correct.</summary>
+/// <summary>How a <see cref="Roller"/> waits for replacements. The first four ways are correct.</summary>
 public enum ReplacementWait
 {
     BeforeTheTermination,
     AfterTheTermination,
     GivesUpAfterATimeout,
+    NeedsASpareNode,
     None,
     ReadsOneNamespace,
     GoesOnAfterATimeout,
@@ -33,6 +34,7 @@ internal sealed class Roller(HttpClient nomad, TimeProvider time, Func<string, T
 
     private async Task RetireAsync(string id)
     {
+        await WaitUntilAsync(async () => wait is not ReplacementWait.NeedsASpareNode || await HasSpareNodeAsync());
         // Without a deadline, no drain is forced, so no warning can find a bug in place of the recipe.
         await PostAsync($"/v1/node/{id}/drain", new { DrainSpec = new { Deadline = 0 } });
         await WaitUntilAsync(async () => (await nomad.GetFromJsonAsync<JsonNode>($"/v1/node/{id}"))!["DrainStrategy"] is null);
@@ -55,6 +57,12 @@ internal sealed class Roller(HttpClient nomad, TimeProvider time, Func<string, T
         }
 
         await terminate(id);
+    }
+
+    private async Task<bool> HasSpareNodeAsync()
+    {
+        var used = (await nomad.GetFromJsonAsync<JsonNode[]>("/v1/allocations?namespace=*"))!.Select(one => (string?)one["NodeID"]);
+        return (await nomad.GetFromJsonAsync<JsonNode[]>("/v1/nodes"))!.ExceptBy(used, node => (string?)node["ID"]).Any();
     }
 
     private async Task<bool> IsReplacedAsync(string id)

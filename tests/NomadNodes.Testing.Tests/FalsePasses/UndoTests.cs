@@ -16,33 +16,40 @@ public sealed class UndoTests
     }
 
     /// <param name="undo">What the service does when it is stopped. Only the first way is correct.</param>
-    /// <param name="ineligible">The position of the node that is ineligible before the service starts, or null.</param>
-    /// <param name="passes">Whether the test of the row passes.</param>
+    /// <param name="changedNodes">A service can change only the node that it drains, or make all its nodes ineligible at once.</param>
+    /// <param name="passesFirstTest">Whether it passes if all nodes are eligible.</param>
+    /// <param name="passesSecondTest">Whether it passes if its first node is ineligible.</param>
     [Theory]
-    [InlineData(Undo.RestoresEachNode, 0, true)]
-    [InlineData(Undo.RestoresEachNode, 1, true)]
-    [InlineData(Undo.LeavesAllIneligible, 1, false)]
-    [InlineData(Undo.MakesAllEligible, 0, false)]
-    [InlineData(Undo.MakesAllEligible, 1, false)]
-    [InlineData(Undo.MakesAllEligible, null, true)]
-    public async Task IneligibleNode_FindsAServiceThatMakesAllNodesEligible(Undo undo, int? ineligible, bool passes)
+    [InlineData(Undo.RestoresEachNode, 1, true, true)]
+    [InlineData(Undo.RestoresEachNode, 2, true, true)]
+    [InlineData(Undo.LeavesAllIneligible, 1, false, true)]
+    [InlineData(Undo.LeavesAllIneligible, 2, false, false)]
+    [InlineData(Undo.MakesAllEligible, 1, true, false)]
+    [InlineData(Undo.MakesAllEligible, 2, true, false)]
+    public async Task OnlyTheCorrectService_PassesBothTests(Undo undo, int changedNodes, bool passesFirstTest, bool passesSecondTest)
+    {
+        Assert.Equal(passesFirstTest, await PassesAsync(undo, changedNodes, isFirstEligible: true));
+        Assert.Equal(passesSecondTest, await PassesAsync(undo, changedNodes, isFirstEligible: false));
+    }
+
+    private static async Task<bool> PassesAsync(Undo undo, int changedNodes, bool isFirstEligible)
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         var old = await nomad.Nodes.AddAsync(2, (n, _) => n.WithClass("old"));
         await nomad.Jobs.RunAsync("report", count: 2, j =>
             j.OfType("batch").Ending(TimeSpan.FromHours(24)).WithConstraint("", "distinct_hosts", "true"));
-        await (ineligible is { } position ? nomad.Nodes.SetEligibilityAsync(old[position].ID, eligible: false) : Task.CompletedTask);
+        await nomad.Nodes.SetEligibilityAsync(old[0].ID, isFirstEligible);
         var before = await ListEligibilityAsync(nomad);
         using var http = nomad.CreateClient();
         var order = new TaskCompletionSource();
 
-        var service = RunServiceAsync(http, [.. old.Select(node => node.ID)], order.Task, undo);
+        var service = RunServiceAsync(http, [.. old.Take(changedNodes).Select(node => node.ID)], order.Task, undo);
         await nomad.Clock.RunUntilAsync(service, async () => (await nomad.Nodes.GetAsync(old[0].ID)).Drain);
         order.SetResult();
         await nomad.Clock.RunAsync(service);
 
         await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
-        Assert.Equal(passes, before.SequenceEqual(await ListEligibilityAsync(nomad)));
+        return before.SequenceEqual(await ListEligibilityAsync(nomad));
     }
 
     private static async Task<List<string>> ListEligibilityAsync(NomadServer nomad) =>

@@ -89,7 +89,7 @@ internal static class RequestDocs
             * `Status` is null until the response starts, and is set before the client receives it. It is 0 if the connection closed without
               a response.
             * `Accepted` is true for a write that its endpoint has accepted, whatever the client received, and even if nothing had to
-              change. It is false for a read, a plan and a validation, and while the endpoint has no result.
+              change. It is false for a `GET`, a search, a plan and a validation, and while the endpoint has no result.
             * `Error` is the body of a response with a status of 400 or higher, up to 2 KB.
             * `Index` is the `X-Nomad-Index` that the server sent.
 
