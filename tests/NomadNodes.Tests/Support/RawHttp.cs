@@ -48,7 +48,7 @@ internal sealed class RawHttp : IDisposable
         }
 
         var response = new RawResponse(statusLine, headers);
-        if (method == "HEAD")
+        if (method == "HEAD" || response.Status == 204)
         {
             return response;
         }

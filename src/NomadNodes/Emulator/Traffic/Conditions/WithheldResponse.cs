@@ -19,7 +19,11 @@ internal sealed class WithheldResponse
     public async Task SendAsync()
     {
         var body = await EndAsync();
-        await _context.Response.Body.WriteAsync(body.GetBuffer().AsMemory(0, (int)body.Length));
+        // With status 204, Kestrel rejects even an empty write.
+        if (_context.Response.StatusCode != StatusCodes.Status204NoContent)
+        {
+            await _context.Response.Body.WriteAsync(body.GetBuffer().AsMemory(0, (int)body.Length));
+        }
     }
 
     /// <summary>Removes the status, the headers and the body, so that another response can be written.</summary>

@@ -208,14 +208,16 @@ public sealed class ConditionTests : IAsyncLifetime
     {
         await _server.SendAsync("PUT", "/v1/var/a", """{"Items": {"k": "v"}}""");
         await _server.SetAsync("""{"NoQuorum": true, "Gradual": true}""");
+        // The connection must stay open. HttpClient would repeat a request on a new one.
+        using var connection = new RawHttp(_server.Port);
 
-        var deletion = await _server.BeginAsync("DELETE", "/v1/var/a");
-        Assert.False(deletion.IsCompleted);
+        connection.SendText("DELETE /v1/var/a HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        await Timeouts.WaitUntilAsync(() => _server.Held == 1);
         await (quorumReturnsInTime ? _server.SetAsync("{}") : _server.AdvanceAsync(0.7));
 
-        Assert.Equal(status, (await deletion).Status);
+        Assert.Equal(status, (await Task.Run(() => connection.Receive("DELETE"))).Status);
         await _server.SetAsync("{}");
-        Assert.Equal(404, (await _server.GetAsync("/v1/var/a")).Status);
+        Assert.Equal(404, (await Task.Run(() => connection.Send("GET /v1/var/a"))).Status);
     }
 
     [Fact]
