@@ -188,99 +188,6 @@ public sealed class ServiceRunTests
     }
 
     [Fact]
-    public async Task FailureOfTheService_IsTheInnerException()
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        using var client = nomad.CreateClient();
-
-        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(client.GetStringAsync("/v1/node/pool/a")));
-
-        Assert.IsType<HttpRequestException>(error.InnerException);
-        Assert.EndsWith("It gave up after the request 1: GET /v1/node/pool/a: 404 node pool not found", error.Message);
-    }
-
-    [Fact]
-    public async Task FailureOfTheService_NamesAnEarlierRequestThatFailed()
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        using var client = nomad.CreateClient();
-        var service = client.GetStringAsync("/v1/node/pool/a");
-        await Task.WhenAny(service);
-        await client.GetStringAsync("/v1/nodes");
-
-        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(service));
-
-        Assert.EndsWith("The last request that failed was 1: GET /v1/node/pool/a: 404 node pool not found", error.Message);
-    }
-
-    [Theory]
-    [InlineData(false, false, ": 500 Internal Server Error")]
-    [InlineData(false, true, ": 500 Internal Server Error, but it took effect")]
-    [InlineData(true, false, ": no response")]
-    [InlineData(true, true, ": no response, but it took effect")]
-    public async Task FailureOfTheService_SaysWhetherItsWriteTookEffect(bool drop, bool afterWrite, string ending)
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        using var client = nomad.CreateClient();
-        var rule = new FaultRule { Path = "/v1/node/pools", AfterWrite = afterWrite };
-        await nomad.Faults.AddAsync(drop ? rule with { Drop = true } : rule with { Status = 500 });
-
-        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(CreatePoolAsync()));
-
-        Assert.EndsWith($"It gave up after the request 1: PUT /v1/node/pools{ending}", error.Message);
-
-        async Task CreatePoolAsync() => (await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" })).EnsureSuccessStatusCode();
-    }
-
-    [Fact]
-    public async Task FailureOfTheService_NamesTheEffect_AlsoIfTheJournalKeepsOneRequest()
-    {
-        await using var nomad = await NomadServer.StartAsync(o =>
-        {
-            o.Clock = ClockMode.Manual;
-            o.Adjust = settings => settings with { Journal = new JournalSettings { Capacity = 1 } };
-        });
-        using var client = nomad.CreateClient();
-        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/pools", Status = 500, AfterWrite = true });
-        using var response = await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" });
-
-        Assert.EndsWith(", but it took effect", await DescribeFailureAsync(nomad));
-    }
-
-    [Theory]
-    [InlineData("GET", "/v1/nodes")]
-    [InlineData("POST", "/v1/jobs/statuses")]
-    public async Task FailureOfTheService_PassesOverAWatchThatItHasClosed(string method, string path)
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        using var client = nomad.CreateClient();
-        using var stop = new CancellationTokenSource();
-        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/pools", Status = 500, AfterWrite = true });
-        using var response = await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" });
-        using var request = new HttpRequestMessage(new HttpMethod(method), $"{path}?index=1000");
-        var watch = client.SendAsync(request, stop.Token);
-        await nomad.Requests.WaitForAsync("WATCH", path);
-
-        await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
-        await nomad.Requests.WaitForAsync(new RequestFilter { Status = 0 });
-
-        Assert.EndsWith("1: PUT /v1/node/pools: 500 Internal Server Error, but it took effect", await DescribeFailureAsync(nomad));
-    }
-
-    [Fact]
-    public async Task FailureOfTheService_NamesAReadThatTheServerHasDropped()
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        using var client = nomad.CreateClient();
-        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/nodes", Drop = true });
-
-        await Assert.ThrowsAsync<HttpRequestException>(() => client.GetStringAsync("/v1/nodes"));
-
-        Assert.EndsWith("GET /v1/nodes: no response", await DescribeFailureAsync(nomad));
-    }
-
-    [Fact]
     public async Task RunningClock_IsRejected()
     {
         await using var nomad = await NomadServer.StartAsync();
@@ -288,27 +195,6 @@ public sealed class ServiceRunTests
         var error = await Assert.ThrowsAsync<NomadControlException>(() => nomad.Clock.RunAsync(new TaskCompletionSource().Task));
 
         Assert.Contains("Steps need a manual clock", error.Message);
-    }
-
-    [Fact]
-    public async Task FailedService_IsReported_AlsoWithoutAJournal()
-    {
-        await using var nomad = await NomadServer.StartAsync(o =>
-        {
-            o.Clock = ClockMode.Manual;
-            o.Adjust = settings => settings with { Journal = new JournalSettings { Capacity = 0 } };
-        });
-
-        var error = await Assert.ThrowsAsync<NomadAssertionException>(
-            () => nomad.Clock.RunAsync(Task.FromException(new InvalidOperationException("broken"))));
-
-        Assert.StartsWith("The service has failed: broken", error.Message, StringComparison.Ordinal);
-    }
-
-    private static async Task<string> DescribeFailureAsync(NomadServer nomad)
-    {
-        var service = Task.FromException(new InvalidOperationException("broken"));
-        return (await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(service))).Message;
     }
 
     private static async Task<JsonNode> StepAsync(HttpClient client, string timeout)

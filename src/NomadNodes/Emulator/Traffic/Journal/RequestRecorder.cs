@@ -45,8 +45,8 @@ internal sealed class RequestRecorder(
             if (!isNoted)
             {
                 isNoted = true;
-                entry.IsAcceptedWrite = context.Response.StatusCode is >= StatusCodes.Status200OK and < StatusCodes.Status300MultipleChoices
-                    && context.Features.Get<UnappliedWrite>() is null;
+                entry.IsAcceptedWrite =
+                    ResponseStatus.IsSuccess(context.Response.StatusCode) && context.Features.Get<UnappliedWrite>() is null;
             }
 
             return Task.CompletedTask;
