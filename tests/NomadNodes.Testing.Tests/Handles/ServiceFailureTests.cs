@@ -69,22 +69,67 @@ public sealed class ServiceFailureTests
     [Theory]
     [InlineData("GET", "/v1/nodes")]
     [InlineData("POST", "/v1/jobs/statuses")]
-    public async Task FailureOfTheService_PassesOverAWatchThatItHasClosed(string method, string path)
+    public async Task FailureOfTheService_NamesItsFailedWriteLast_IfItHasClosedAWatch(string method, string path)
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         using var client = nomad.CreateClient();
-        using var stop = new CancellationTokenSource();
         await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/pools", Status = 500, AfterWrite = true });
         using var response = await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" });
-        using var request = new HttpRequestMessage(new HttpMethod(method), $"{path}?index=1000");
-        var watch = client.SendAsync(request, stop.Token);
-        await nomad.Requests.WaitForAsync("WATCH", path);
 
-        await stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
-        await nomad.Requests.WaitForAsync(new RequestFilter { Status = 0 });
+        await OpenAndCloseWatchAsync(nomad, method, path);
 
-        Assert.EndsWith("1: PUT /v1/node/pools: 500 Internal Server Error, but it took effect", await DescribeFailureAsync(nomad));
+        await ShouldNameAsync(
+            nomad,
+            $"It stopped waiting for the request 2: {method} {path}?index=1000: no response",
+            "The last request that failed was 1: PUT /v1/node/pools: 500 Internal Server Error, but it took effect");
+    }
+
+    [Fact]
+    public async Task FailureOfTheService_NamesAReadThatItHasClosed()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        await OpenAndCloseWatchAsync(nomad);
+
+        await ShouldNameAsync(nomad, "It stopped waiting for the request 1: GET /v1/nodes?index=1000: no response");
+    }
+
+    [Fact]
+    public async Task FailureOfTheService_NamesAClosedRead_ThatFollowsAnError()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        await ReadMissingPoolAsync(nomad);
+        await OpenAndCloseWatchAsync(nomad);
+
+        await ShouldNameAsync(
+            nomad,
+            "It stopped waiting for the request 2: GET /v1/nodes?index=1000: no response",
+            "The last request that failed was 1: GET /v1/node/pool/a: 404 node pool not found");
+    }
+
+    [Fact]
+    public async Task FailureOfTheService_NamesAClosedRead_ThatOutlastsAnError()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        await OpenAndCloseWatchAsync(nomad, whileOpen: () => ReadMissingPoolAsync(nomad));
+
+        await ShouldNameAsync(
+            nomad,
+            "It stopped waiting for the request 1: GET /v1/nodes?index=1000: no response",
+            "It gave up after the request 2: GET /v1/node/pool/a: 404 node pool not found");
+    }
+
+    [Fact]
+    public async Task FailureOfTheService_OmitsAClosedRead_ThatEndedBeforeAnError()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        await OpenAndCloseWatchAsync(nomad);
+        await ReadMissingPoolAsync(nomad);
+
+        await ShouldNameAsync(nomad, "It gave up after the request 2: GET /v1/node/pool/a: 404 node pool not found");
     }
 
     [Fact]
@@ -96,7 +141,8 @@ public sealed class ServiceFailureTests
 
         await Assert.ThrowsAsync<HttpRequestException>(() => client.GetStringAsync("/v1/nodes"));
 
-        Assert.EndsWith("GET /v1/nodes: no response", await DescribeFailureAsync(nomad));
+        var last = (await nomad.Requests.ListAsync())[^1];
+        await ShouldNameAsync(nomad, $"It gave up after the request {last.Sequence}: GET /v1/nodes: no response");
     }
 
     [Fact]
@@ -109,6 +155,33 @@ public sealed class ServiceFailureTests
         });
 
         Assert.StartsWith("The service has failed: broken", await DescribeFailureAsync(nomad), StringComparison.Ordinal);
+    }
+
+    private static async Task OpenAndCloseWatchAsync(
+        NomadServer nomad, string method = "GET", string path = "/v1/nodes", Func<Task>? whileOpen = null)
+    {
+        using var client = nomad.CreateClient();
+        using var stop = new CancellationTokenSource();
+        using var request = new HttpRequestMessage(new HttpMethod(method), $"{path}?index=1000");
+        var watch = client.SendAsync(request, stop.Token);
+        await nomad.Requests.WaitForAsync("WATCH", path);
+        await (whileOpen?.Invoke() ?? Task.CompletedTask);
+
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
+        await nomad.Requests.WaitForAsync(new RequestFilter { Status = 0 });
+    }
+
+    private static async Task ReadMissingPoolAsync(NomadServer nomad)
+    {
+        using var client = nomad.CreateClient();
+        using var response = await client.GetAsync("/v1/node/pool/a");
+    }
+
+    private static async Task ShouldNameAsync(NomadServer nomad, params string[] lines)
+    {
+        var message = await DescribeFailureAsync(nomad);
+        Assert.Equal(["The service has failed: broken", .. lines], message.Split(Environment.NewLine));
     }
 
     private static async Task<string> DescribeFailureAsync(NomadServer nomad)
