@@ -22,6 +22,7 @@ public sealed class BusyPoolTests
 
     private const string MakeEligibleLater = $$"""
         async Task MakeEligibleLaterAsync() { await Task.Delay(TimeSpan.FromMinutes(1), time, stop); {{MakeEligible}} }
+        _ = MakeEligibleLaterAsync();
         """;
 
     private const string CancelAllDrains = """
@@ -76,6 +77,21 @@ public sealed class BusyPoolTests
         .With(Service, "{path}/allocations", """/v1/allocations?filter=NodeID==\"{node["ID"]}\"&namespace=*""")
         .With(Service, "[\"Job\"]![\"Type\"]", "[\"JobType\"]"));
 
+    /// <summary>Follows the row "counts other people's nodes against a limit", with a service that has no limit to raise.</summary>
+    [Fact]
+    public async Task ServiceThatWaitsForEveryDrain_Passes_OnlyWithoutTheDrainsOfTheClutter()
+    {
+        const string WaitForOtherDrains = """
+            while ((await ListNodesAsync(stop)).Any(other => (bool)other["Drain"]!)) await Task.Delay(Pause, time, stop);
+            """;
+        var run = RunOf("correct").With(Service, "var spec =", WaitForOtherDrains + "var spec =");
+
+        await GuideTests.FollowAsync(run with { Failure = "there is no drain-completed" });
+        await GuideTests.FollowAsync(run
+            .With(Test, "old[0].ID)", "old[0].ID, ClutterKinds.All.Except([ClutterKinds.Draining]))")
+            .With(Test, "Assert.Equal(2, (await nomad.Nodes.ListAsync()).Count(n => n.Drain));", ""));
+    }
+
     /// <summary>Follows the row "reboots its machines" of the page.</summary>
     [Theory]
     [InlineData(WaitForKernel + MakeEligible, null)]
@@ -87,10 +103,27 @@ public sealed class BusyPoolTests
     /// <summary>Follows that row, and the row "chooses nodes by something other than a class".</summary>
     [Theory]
     [InlineData(WaitForKernel + MakeEligible, 2, null)]
-    [InlineData(WaitForKernel + MakeEligible, 1, "Expected at most 1 node(s) to be unavailable")]
-    [InlineData(WaitForKernel + "_ = MakeEligibleLaterAsync();" + MakeEligibleLater, 2, "Expected at most 2 node(s) to be unavailable")]
+    [InlineData(WaitForKernel + MakeEligible, 1, "Expected at most 1 node(s) … to be unavailable")]
+    [InlineData(WaitForKernel + MakeEligibleLater, 2, "Expected at most 2 node(s) … to be unavailable")]
     public Task TestForRebootsByAnAttribute_CountsTheDownNode(string afterReboot, int unavailable, string? failure) =>
         GuideTests.FollowAsync(WithReboots(ByAnAttribute(isDownNodeOlder: true), afterReboot, unavailable) with { Failure = failure });
+
+    /// <summary>Follows the rows "reboots its machines" and "keeps a machine's ID in the node's metadata".</summary>
+    [Theory]
+    [InlineData(WaitForKernel + MakeEligible, null)]
+    [InlineData(WaitForKernel + MakeEligibleLater, "Expected at most 1 node(s) … to be unavailable")]
+    public Task TestForRebootsWithMachineIds_PassesOnlyTheCorrectService(string afterReboot, string? failure) =>
+        GuideTests.FollowAsync(WithReboots(WithMachineIds(RunOf("correct")), afterReboot, unavailable: 1) with { Failure = failure });
+
+    /// <summary>Also adds the <c>down</c> node. A check of all pools counts the ineligible node of the other pool, too.</summary>
+    [Fact]
+    public async Task TestForRebootsWithMachineIds_Passes_OnlyIfItChecksOnePool()
+    {
+        var run = WithReboots(WithMachineIds(ByAnAttribute(isDownNodeOlder: true)), WaitForKernel + MakeEligible, unavailable: 2);
+
+        await GuideTests.FollowAsync(run);
+        await GuideTests.FollowAsync(run.With(Test, ", pool: \"default\"", "") with { Failure = "at most 2 node(s) to be unavailable" });
+    }
 
     [Theory]
     [InlineData(true, "there is no drain-completed")]
@@ -147,9 +180,24 @@ public sealed class BusyPoolTests
         return run
             .With(Test, "TerminateAsync(id, byService: true)", Reboot)
             .With(Test, "\"removed\"", "\"ready\", \"eligible\"")
-            .With(Test, "ShouldHaveDrainedBeforeRemovalAsync()", $"ShouldHaveBeenUnavailableAtMostAsync({unavailable})")
+            .With(Test, "ShouldHaveDrainedBeforeRemovalAsync()", $"ShouldHaveBeenUnavailableAtMostAsync({unavailable}, pool: \"default\")")
             .With(Service, WaitUntilDown, "")
             .With(Service, Purge, afterReboot);
+    }
+
+    /// <summary>The service passes the ID from the node's metadata to its cloud.</summary>
+    private static GuideRun WithMachineIds(GuideRun run)
+    {
+        const string AddClutter = """
+            var like = await nomad.Nodes.AddAsync(n => n.InPool("other").WithClass("old").Ineligible().WithMeta("machine", "other"));
+            await nomad.Pools.AddClutterLikeAsync("default", like.ID);
+            """;
+        const string MachineOfNode = """(string)(await SendAsync(path, null, stop)).Result!["Meta"]!["machine"]!""";
+        return run
+            .With(Test, """Named($"old-{i}")""", """Named($"old-{i}").WithMeta("machine", $"m{i}")""")
+            .With(Test, """await nomad.Pools.AddClutterLikeAsync("default", old[0].ID);""", AddClutter)
+            .With(Test, "Provider, TerminateAsync,", """Provider, id => TerminateAsync(old.Single(n => n.Meta!["machine"] == id).ID),""")
+            .With(Service, """terminate((string)node["ID"]!)""", $"terminate({MachineOfNode})");
     }
 
     /// <summary>The correct service chooses its nodes by their kernel, which only the read of each node shows.</summary>
