@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
@@ -9,6 +10,7 @@ namespace NomadNodes.Testing.Tests.FalsePasses;
 public sealed class ReplacementTests
 {
     private const string TwoAreMissing = "never to run fewer than 2";
+    private const string AllocationsOfJobs = "/v1/job/*/allocations";
 
     [Theory]
     [InlineData(ReplacementWait.BeforeTheTermination, null)]
@@ -33,25 +35,67 @@ public sealed class ReplacementTests
         await ShouldEndWithAsync("no drain", FollowRecipeAsync(nomad, () => Task.FromResult(Task.CompletedTask)));
     }
 
+    /// <summary>Only the first service keeps the machine until the replacement runs, which it does if another node joins.</summary>
     [Theory]
-    [InlineData(ReplacementWait.BeforeTheTermination, false, null)]
-    [InlineData(ReplacementWait.TakesAnErrorForSuccess, false, TwoAreMissing)]
-    [InlineData(ReplacementWait.TakesAnErrorForSuccess, true, null)]
-    public async Task FaultRule_FindsAnErrorThatCountsAsSuccess_WhichAnOutageHides(ReplacementWait wait, bool isOutage, string? failure)
+    [InlineData(ReplacementWait.BeforeTheTermination, null, false)]
+    [InlineData(ReplacementWait.AfterTheTermination, null, true)]
+    [InlineData(ReplacementWait.BeforeTheTermination, 0, true)]
+    [InlineData(ReplacementWait.BeforeTheTermination, 90, true)]
+    public async Task Machine_IsKept_OnlyWithoutASpareNodeOrANewMachine(ReplacementWait wait, int? secondsToJoin, bool isTerminated)
+    {
+        await using var nomad = await StartAsync(startDelay: TimeSpan.FromMinutes(2));
+        List<string> terminated = [];
+
+        await FollowRecipeAsync(nomad, async () =>
+        {
+            if (secondsToJoin is { } seconds)
+            {
+                await nomad.Nodes.AddAsync(n => n.JoinsAfter(TimeSpan.FromSeconds(seconds)));
+            }
+
+            return RunServiceAsync(nomad, wait, id =>
+            {
+                terminated.Add(id);
+                return nomad.Nodes.TerminateAsync(id, byService: true);
+            });
+        });
+
+        Assert.Equal(isTerminated, terminated.Count > 0);
+    }
+
+    /// <summary>The service reads the job, and then its allocations. A rule for both reads hides a bug in the second one.</summary>
+    [Theory]
+    [InlineData(ReplacementWait.BeforeTheTermination, AllocationsOfJobs, null)]
+    [InlineData(ReplacementWait.BeforeTheTermination, "/v1/job/api", null)]
+    [InlineData(ReplacementWait.TakesAnErrorForSuccess, AllocationsOfJobs, TwoAreMissing)]
+    [InlineData(ReplacementWait.TakesAnErrorForSuccess, "/v1/job/*", null)]
+    [InlineData(ReplacementWait.TakesAnErrorForAStoppedJob, "/v1/job/api", TwoAreMissing)]
+    [InlineData(ReplacementWait.TakesAnErrorForAStoppedJob, AllocationsOfJobs, null)]
+    public async Task FaultRule_FindsAnErrorThatCountsAsSuccess_IfOnlyThatReadFails(ReplacementWait wait, string path, string? failure)
     {
         await using var nomad = await StartAsync();
-        var minute = TimeSpan.FromMinutes(1);
+        var rule = new FaultRule { Path = path, Status = 500, For = TimeSpan.FromMinutes(1) };
 
-        await ShouldEndWithAsync(failure, FollowRecipeAsync(nomad, async () =>
-        {
-            var service = RunServiceAsync(nomad, wait);
-            await nomad.Clock.RunForAsync(service, 2 * minute);
-            await (isOutage
-                ? nomad.Condition.SetAsync(new ServerCondition { NoQuorum = true, For = minute })
-                : (Task)nomad.Faults.AddAsync(new FaultRule { Path = "/v1/job/*", Status = 500, For = minute }));
-            return service;
-        }));
-        await (isOutage ? Task.CompletedTask : nomad.Faults.ShouldHaveAppliedAsync());
+        await ShouldEndWithAsync(failure, FollowRecipeAsync(nomad, () => DisturbWaitAsync(nomad, wait, () => nomad.Faults.AddAsync(rule))));
+
+        await nomad.Faults.ShouldHaveAppliedAsync();
+    }
+
+    [Fact]
+    [Trait("Suite", "Plain")]
+    public void FaultRule_IsThatOfThePage() => Assert.Contains(
+        $$"""{"Path": "{{AllocationsOfJobs}}", "Status": 500, "For": "1m"}""",
+        File.ReadAllText(Repository.PathOf("docs", "false-passes.md")),
+        StringComparison.Ordinal);
+
+    [Fact]
+    public async Task Outage_HidesAnErrorThatCountsAsSuccess()
+    {
+        await using var nomad = await StartAsync();
+        var outage = new ServerCondition { NoQuorum = true, For = TimeSpan.FromMinutes(1) };
+
+        await FollowRecipeAsync(
+            nomad, () => DisturbWaitAsync(nomad, ReplacementWait.TakesAnErrorForSuccess, () => nomad.Condition.SetAsync(outage)));
     }
 
     /// <summary>Each of the two runs finds a bug that the other one misses.</summary>
@@ -147,6 +191,15 @@ public sealed class ReplacementTests
         }
 
         await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+    }
+
+    /// <summary>Starts the service, injects a failure while it waits for the replacement, and returns its task.</summary>
+    private static async Task<Task> DisturbWaitAsync(NomadServer nomad, ReplacementWait wait, Func<Task> inject)
+    {
+        var service = RunServiceAsync(nomad, wait);
+        await nomad.Clock.RunForAsync(service, TimeSpan.FromMinutes(2));
+        await inject();
+        return service;
     }
 
     private static async Task RunServiceAsync(NomadServer nomad, ReplacementWait wait, Func<string, Task>? terminate = null)

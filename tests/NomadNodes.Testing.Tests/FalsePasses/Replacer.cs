@@ -12,6 +12,8 @@ internal enum Bug
     SkipsTheDrain,
     IgnoresCancellation,
     IgnoresStoppingTasks,
+    IgnoresUnknownAllocations,
+    TakesDisconnectedForDown,
     GoesOnAfterATimeout,
     WaitsForIneligible,
     CountsIneligibleNodes,
@@ -113,12 +115,20 @@ internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string,
 
     private async Task<bool> IsBusyAsync(string id)
     {
+        if (bug is Bug.TakesDisconnectedForDown && (string?)(await NodeAsync(id))["Status"] != "ready")
+        {
+            return false;
+        }
+
         var query = bug is Bug.ReadsOneNamespace ? "" : "?namespace=*";
         return (await nomad.GetFromJsonAsync<JsonNode[]>($"/v1/allocations{query}"))!.Any(allocation =>
             (string?)allocation["NodeID"] == id
-            && (string?)allocation["ClientStatus"] is "pending" or "running"
+            && MayRun((string?)allocation["ClientStatus"])
             && ((string?)allocation["JobType"] != "system" || bug is Bug.WaitsForSystemJobs));
     }
+
+    private bool MayRun(string? status) =>
+        status is "pending" or "running" || (status is "unknown" && bug is not Bug.IgnoresUnknownAllocations);
 
     private async Task<List<JsonNode>> NodesAsync()
     {

@@ -14,6 +14,7 @@ public enum ReplacementWait
     ReadsOneNamespace,
     GoesOnAfterATimeout,
     TakesAnErrorForSuccess,
+    TakesAnErrorForAStoppedJob,
     AcceptsPending,
     IgnoresHealth,
 }
@@ -67,17 +68,14 @@ internal sealed class Roller(HttpClient nomad, TimeProvider time, Func<string, T
 
     private async Task<bool> IsReplacedAsync(string id)
     {
-        if (await TryListAsync($"/v1/node/{id}/allocations") is not { } moved)
+        if (await TryReadAsync<JsonNode[]>($"/v1/node/{id}/allocations") is not { } moved)
         {
             return false;
         }
 
         foreach (var old in moved.Where(old => wait is not ReplacementWait.ReadsOneNamespace || (string?)old["Namespace"] == "default"))
         {
-            var ofJob = await TryListAsync($"/v1/job/{old["JobID"]}/allocations?namespace={old["Namespace"]}");
-            var isReplaced = ofJob?.Any(other => (string?)other["Name"] == (string?)old["Name"] && HasStarted(other))
-                ?? wait is ReplacementWait.TakesAnErrorForSuccess;
-            if (!isReplaced)
+            if (!await HasReplacementAsync(old))
             {
                 return false;
             }
@@ -86,10 +84,29 @@ internal sealed class Roller(HttpClient nomad, TimeProvider time, Func<string, T
         return true;
     }
 
-    private async Task<JsonNode[]?> TryListAsync(string path)
+    private async Task<bool> HasReplacementAsync(JsonNode old)
+    {
+        var (path, query) = ($"/v1/job/{old["JobID"]}", $"?namespace={old["Namespace"]}");
+        if (await TryReadAsync<JsonNode>(path + query) is not { } job)
+        {
+            return wait is ReplacementWait.TakesAnErrorForAStoppedJob;
+        }
+
+        if ((bool)job["Stop"]!)
+        {
+            return true;
+        }
+
+        var allocations = await TryReadAsync<JsonNode[]>($"{path}/allocations{query}");
+        return allocations?.Any(other => (string?)other["Name"] == (string?)old["Name"] && HasStarted(other))
+            ?? wait is ReplacementWait.TakesAnErrorForSuccess;
+    }
+
+    private async Task<T?> TryReadAsync<T>(string path)
+        where T : class
     {
         using var response = await nomad.GetAsync(path);
-        return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonNode[]>() : null;
+        return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<T>() : null;
     }
 
     private bool HasStarted(JsonNode allocation) => (string?)allocation["ClientStatus"] switch
