@@ -75,6 +75,7 @@ public sealed class ServiceFailureTests
         using var client = nomad.CreateClient();
         await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/node/pools", Status = 500, AfterWrite = true });
         using var response = await client.PutAsJsonAsync("/v1/node/pools", new { Name = "a" });
+        await WaitForEndAsync(nomad, status: 500);
 
         await OpenAndCloseWatchAsync(nomad, method, path);
 
@@ -133,6 +134,23 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
+    public async Task FailureOfTheService_OmitsAClosedRead_IfAnOlderWatchFailsLater()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        var path = $"/v1/node/pool/a?index={(await nomad.Pools.AddAsync("a")).ModifyIndex}";
+        var watch = client.GetAsync(path);
+        await nomad.Requests.WaitForAsync("WATCH", "/v1/node/pool/a");
+
+        await OpenAndCloseWatchAsync(nomad);
+        await nomad.Pools.RemoveAsync("a");
+        using var response = await watch;
+        await WaitForEndAsync(nomad, status: 404);
+
+        await ShouldNameAsync(nomad, $"The last request that failed was 1: GET {path}: 404 node pool not found");
+    }
+
+    [Fact]
     public async Task FailureOfTheService_NamesAReadThatTheServerHasDropped()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
@@ -169,13 +187,23 @@ public sealed class ServiceFailureTests
 
         await stop.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
-        await nomad.Requests.WaitForAsync(new RequestFilter { Status = 0 });
+        await WaitForEndAsync(nomad, status: 0);
     }
 
     private static async Task ReadMissingPoolAsync(NomadServer nomad)
     {
         using var client = nomad.CreateClient();
         using var response = await client.GetAsync("/v1/node/pool/a");
+        await WaitForEndAsync(nomad, status: 404);
+    }
+
+    /// <summary>The journal has the status of a request a moment before its end, and the ends decide which failure is the last.</summary>
+    private static async Task WaitForEndAsync(NomadServer nomad, int status)
+    {
+        while (await nomad.Requests.WaitForAsync(new RequestFilter { Status = status }) is [{ Duration: null }])
+        {
+            await Task.Yield();
+        }
     }
 
     private static async Task ShouldNameAsync(NomadServer nomad, params string[] lines)
