@@ -25,7 +25,7 @@ public sealed class DisconnectedNodeTests
 
     /// <summary>The silent node never reports the stop of the allocation that its drain is moving.</summary>
     [Fact]
-    public Task Recipe_MissesAServiceThatOnlyIgnoresUnknownAllocations() => FollowRecipeAsync(new Setup(), Bug.IgnoresUnknownAllocations);
+    public Task Recipe_MissesAServiceThatIgnoresUnknownAllocations() => FollowRecipeAsync(new Setup(), Bug.IgnoresUnknownAllocations);
 
     [Fact]
     public Task Recipe_NeedsRealisticMode() => ShouldFailAsync(NotDisconnected, new Setup { IsRealistic = false });
