@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using NomadNodes.Settings;
+using NomadNodes.Testing.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
@@ -151,6 +152,35 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
+    public async Task TimeoutOfTheService_NamesItsRead_IfTheServerNoticesTheClosingLate()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        using var stop = new CancellationTokenSource();
+        var watch = client.GetAsync("/v1/nodes?index=1000", stop.Token);
+        await nomad.Requests.WaitForAsync("WATCH", "/v1/nodes");
+
+        var message = DescribeFailureAsync(nomad, cause: new TaskCanceledException());
+        // This report begins later and does not wait, so the first one has also seen the watch while it was open.
+        await ShouldNameAsync(nomad);
+        await stop.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => watch);
+        Assert.EndsWith("It stopped waiting for the request 1: GET /v1/nodes?index=1000: no response", await message);
+    }
+
+    [Fact]
+    public async Task TimeoutOfTheService_NamesNoWatchThatStaysOpen()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        using var client = nomad.CreateClient();
+        _ = client.GetAsync("/v1/nodes?index=1000");
+        await nomad.Requests.WaitForAsync("WATCH", "/v1/nodes");
+
+        Assert.Equal("The service has failed: broken", await DescribeFailureAsync(nomad, cause: new TimeoutException()));
+    }
+
+    [Fact]
     public async Task FailureOfTheService_NamesAReadThatTheServerHasDropped()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
@@ -200,7 +230,9 @@ public sealed class ServiceFailureTests
     /// <summary>The journal has the status of a request a moment before its end, and the ends decide which failure is the last.</summary>
     private static async Task WaitForEndAsync(NomadServer nomad, int status)
     {
-        while (await nomad.Requests.WaitForAsync(new RequestFilter { Status = status }) is [{ Duration: null }])
+        using var limit = new CancellationTokenSource(Timeouts.TooLong);
+        var filter = new RequestFilter { Status = status };
+        while (await nomad.Requests.WaitForAsync(filter, cancellationToken: limit.Token) is [{ Duration: null }])
         {
             await Task.Yield();
         }
@@ -212,9 +244,9 @@ public sealed class ServiceFailureTests
         Assert.Equal(["The service has failed: broken", .. lines], message.Split(Environment.NewLine));
     }
 
-    private static async Task<string> DescribeFailureAsync(NomadServer nomad)
+    private static async Task<string> DescribeFailureAsync(NomadServer nomad, Exception? cause = null)
     {
-        var service = Task.FromException(new InvalidOperationException("broken"));
+        var service = Task.FromException(new InvalidOperationException("broken", cause));
         return (await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Clock.RunAsync(service))).Message;
     }
 }

@@ -22,7 +22,7 @@ internal static class HostRun
         // A host can outlive its workers, and fail in a later stop.
         if (host.StopFailure is { } failure)
         {
-            throw await SupervisedRun.ReportAsync(link, failure, cancellationToken);
+            throw await ServiceFailure.ReportAsync(link, failure, cancellationToken);
         }
     }
 
