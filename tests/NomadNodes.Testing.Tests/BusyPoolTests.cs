@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
@@ -143,20 +142,12 @@ public sealed class BusyPoolTests
     [Fact]
     public Task Test_CanBeSwept()
     {
-        var run = RunOf("correct");
-        var start = Regex.Match(run.Files[Test], "await using var nomad[^;]*;").Value;
+        var run = GuideTests.InSweep(RunOf("correct"), Test, """
+            (o.Server.NomadVersion, o.Server.Realistic) = ("2.0-linux", true);
+            (o.Only, o.RequireAll) = ("WRITE /v1/node/:id/drain#2:crash-after", true);
+            """);
 
         return GuideTests.FollowAsync(run
-            .With(Test, "public async Task OldNodesAreRetired()", """
-                public Task Sweep() => NomadSweep.RunAsync(OldNodesAreRetired, o =>
-                {
-                    (o.Server.NomadVersion, o.Server.Realistic) = ("2.0-linux", true);
-                    (o.Only, o.RequireAll) = ("WRITE /v1/node/:id/drain#2:crash-after", true);
-                });
-
-                private static async Task OldNodesAreRetired(SweepRun run)
-                """)
-            .With(Test, start, "var nomad = run.Nomad;")
             .With(Test, "FromSeconds(75)", "FromSeconds(135)")
             // The sweep would also inject its failures into the test's own requests, unless these are hidden.
             .With(Test, "var service = new", "await nomad.Requests.ShouldHaveAsync(\"WRITE\", \"/v1/*\", count: 0); var service = new")

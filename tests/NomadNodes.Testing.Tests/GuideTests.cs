@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using NomadNodes.Tests.Documents.Guides;
@@ -65,6 +66,18 @@ public sealed class GuideTests
 
         run.ShouldHaveEnded(error is null, error?.Message ?? "");
     }
+
+    /// <summary>Moves the test of a file into a sweep, which gives it its server and the parameter <c>run</c>.</summary>
+    /// <param name="run">The files of the guide.</param>
+    /// <param name="file">The name of the test's file.</param>
+    /// <param name="options">The statements that set the sweep's options <c>o</c>.</param>
+    internal static GuideRun InSweep(GuideRun run, string file, string options) => run
+        .With(file, Regex.Match(run.Files[file], @"public async Task \w+\(\)").Value, $$"""
+            public Task Sweep() => NomadSweep.RunAsync(TestAsync, o => { {{options}} });
+
+            private static async Task TestAsync(SweepRun run)
+            """)
+        .With(file, Regex.Match(run.Files[file], "await using var nomad[^;]*;").Value, "var nomad = run.Nomad;");
 
     internal static Assembly Compile(IReadOnlyDictionary<string, string> files)
     {

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
+using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
 
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
@@ -31,18 +32,8 @@ public sealed class CancelledDrainTests
     [InlineData(Reaction.WaitsForIneligible, Hangs, Terminated)]
     public async Task Recipe_PassesOnlyACorrectService(Reaction reaction, string? failureIfEligible, string? failureIfIneligible)
     {
-        foreach (var (markEligible, failure) in new[] { (true, failureIfEligible), (false, failureIfIneligible) })
-        {
-            var test = FollowRecipeAsync(reaction, markEligible);
-            if (failure is null)
-            {
-                await test;
-            }
-            else
-            {
-                Assert.Contains(failure, (await Assert.ThrowsAnyAsync<Exception>(() => test)).Message, StringComparison.Ordinal);
-            }
-        }
+        await ShouldEndWithAsync(failureIfEligible, FollowRecipeAsync(reaction, markEligible: true));
+        await ShouldEndWithAsync(failureIfIneligible, FollowRecipeAsync(reaction, markEligible: false));
     }
 
     private static async Task FollowRecipeAsync(Reaction reaction, bool markEligible)

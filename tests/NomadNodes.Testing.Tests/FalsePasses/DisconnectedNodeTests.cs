@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
+using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
 
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
@@ -43,12 +44,8 @@ public sealed class DisconnectedNodeTests
     [Fact]
     public Task Recipe_NeedsASpareNode() => ShouldFailAsync("forced-drain", new Setup { HasSpareNode = false });
 
-    private static async Task ShouldFailAsync(string failure, Setup setup, Bug bug = Bug.None)
-    {
-        var error = await Record.ExceptionAsync(() => FollowRecipeAsync(setup, bug));
-
-        Assert.Contains(failure, error?.Message ?? "The test has passed.", StringComparison.Ordinal);
-    }
+    private static Task ShouldFailAsync(string failure, Setup setup, Bug bug = Bug.None) =>
+        ShouldEndWithAsync(failure, FollowRecipeAsync(setup, bug));
 
     private static async Task FollowRecipeAsync(Setup setup, Bug bug)
     {

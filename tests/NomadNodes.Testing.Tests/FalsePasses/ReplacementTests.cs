@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
+using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
 
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
@@ -35,7 +36,7 @@ public sealed class ReplacementTests
         await ShouldEndWithAsync("no drain", FollowRecipeAsync(nomad, () => Task.FromResult(Task.CompletedTask)));
     }
 
-    /// <summary>Only the first service keeps the machine until the replacement runs, which it does if another node joins.</summary>
+    /// <summary>If another node joins, the replacement runs, so even the correct service terminates a machine.</summary>
     [Theory]
     [InlineData(ReplacementWait.BeforeTheTermination, null, false)]
     [InlineData(ReplacementWait.AfterTheTermination, null, true)]
@@ -206,17 +207,5 @@ public sealed class ReplacementTests
     {
         using var http = nomad.CreateClient();
         await new Roller(http, nomad.Clock.Provider, terminate ?? (id => nomad.Nodes.TerminateAsync(id, byService: true)), wait).RunAsync();
-    }
-
-    private static async Task ShouldEndWithAsync(string? failure, Task test)
-    {
-        if (failure is null)
-        {
-            await test;
-            return;
-        }
-
-        var error = await Assert.ThrowsAsync<NomadAssertionException>(() => test);
-        Assert.Contains(failure, error.Message, StringComparison.Ordinal);
     }
 }

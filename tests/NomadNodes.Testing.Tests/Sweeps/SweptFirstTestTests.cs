@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests;
@@ -66,14 +65,8 @@ public sealed class SweptFirstTestTests
     private static GuideRun SweepOf(string check, string option)
     {
         var run = Guide.RunsOf("first-test.md")[^1];
-        return run
+        return GuideTests.InSweep(run, Test, $"o.Server.Realistic = true; {option};")
             .With(Service, run.Files[Service], CorrectService)
-            .With(Test, "public async Task DrainsOneNodeAtATime()", $$"""
-                public Task Sweep() => NomadSweep.RunAsync(DrainsOneNodeAtATime, o => { o.Server.Realistic = true; {{option}}; });
-
-                private static async Task DrainsOneNodeAtATime(SweepRun run)
-                """)
-            .With(Test, Regex.Match(run.Files[Test], "await using var nomad[^;]*;").Value, "var nomad = run.Nomad;")
             .With(Test, "await nomad.Nodes.AddAsync(2, ", "var old = await nomad.Nodes.AddAsync(2, ")
             .With(Test, "await nomad.Clock.RunAsync(new Maintenance(http).DrainOldNodesAsync());", """
                 run.StartService(new Maintenance(http, nomad.Clock.Provider).DrainOldNodesAsync);
