@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Gives the packages in fixtures/ the product's version and licence, and renews their copies in samples/, which users' scripts take.
+# Gives the packages in fixtures/ the product's version and licence.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 python=fixtures/python/pytest_nomadnodes/version.py
@@ -16,6 +16,3 @@ printf '%s\n' "$text" >"$npm"
 for folder in python go javascript; do
     cp LICENSE "fixtures/$folder"
 done
-
-build/join-python.py >samples/python/conftest.py
-build/join-go.sh >samples/go/nomadtest/nomadtest.go

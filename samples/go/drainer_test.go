@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"nomad.example/drainer/nomadtest"
+	"git.nomad.example/nomadnodes.git/fixtures/go/nomadtest"
 )
 
 var old = nomadtest.Object{"NodeClass": "old"}

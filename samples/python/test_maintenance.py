@@ -1,7 +1,7 @@
 """Tests maintenance.py: pytest"""
 
 import pytest
-from conftest import Clutter
+from pytest_nomadnodes import Clutter
 from maintenance import Nomad
 
 

@@ -6,8 +6,6 @@ namespace NomadNodes.Tests.Fixtures;
 [Trait("Suite", "Full")]
 public sealed class PythonFixtureTests : LanguageFixtureTests
 {
-    private static readonly string Copy = Repository.PathOf("samples", "python", "conftest.py");
-
     [ToolsFact("pytest")]
     public Task RealCluster_GetsOnlyAHealthCheck_AndAServerIsStartedAndEnded() => RunBesideARealClusterAsync();
 
@@ -53,7 +51,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     [ToolsFact("pytest")]
     public async Task PluginBesideACopy_NamesTheFileToDelete()
     {
-        await WriteAsync("drain/conftest.py", await File.ReadAllTextAsync(Copy));
+        await WriteAsync("drain/conftest.py", "nomad = 0\nclass Cluster: call = check = add_nodes = run_job = advance = lambda: 0");
         await WriteAsync("drain/test_drain.py", "def test_drain(nomad): pass");
         await WriteAsync("conftest.py", "from pytest_nomadnodes import Cluster, nomad");
 
@@ -120,8 +118,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
-        File.Copy(Copy, Path.Combine(Folder, "nomad_fixture.py"));
-        await WriteAsync("conftest.py", "import config\npytest_plugins = ['nomad_fixture']");
+        await WriteAsync("conftest.py", "import config\npytest_plugins = ['pytest_nomadnodes']");
         await WriteAsync("config.py", "import os\nADDRESS = os.environ['NOMAD_ADDR']");
         TestData.CopyTo(Folder, "python/early");
 
