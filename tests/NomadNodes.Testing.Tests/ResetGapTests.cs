@@ -115,22 +115,6 @@ public sealed class ResetGapTests
         await AssertWatchSeesAsync(nomad, nodes: 2);
     }
 
-    [Fact]
-    public async Task ServerInAnotherProcess_GetsNoFieldThatEarlierVersionsReject()
-    {
-        JsonObject? sent = null;
-        await using var other = await OtherServer.StartAsync(app =>
-        {
-            app.MapPost("/_emulator/reset", (JsonObject body) => sent = body);
-            app.MapGet("/v1/acl/token/self", () => Results.Ok());
-        });
-        using var link = new ServerLink(new LinkTarget(other.Address));
-
-        await new StateHandle(link, new Reseeding(document: null, isAclOn: true, Secret)).ResetAsync();
-
-        Assert.Equal("{}", sent?.ToJsonString());
-    }
-
     private static async Task AssertWatchSeesAsync(NomadServer nomad, int nodes)
     {
         using var http = nomad.CreateClient();

@@ -21,7 +21,7 @@ public sealed class WarningsHandle
 
     /// <summary>Gets the hints, oldest first. They are likely mistakes, which a few services make on purpose.</summary>
     public async Task<IReadOnlyList<NomadWarning>> ListHintsAsync(CancellationToken cancellationToken = default) =>
-        (await _link.GetAsync<WarningsResponse>(Path, cancellationToken)).Hints ?? [];
+        (await _link.GetAsync<WarningsResponse>(Path, cancellationToken)).Hints;
 
     /// <summary>Checks that there are no warnings. Hints do not count.</summary>
     /// <param name="allow">The <see cref="WarningKinds"/> that the test intends.</param>
@@ -41,5 +41,5 @@ public sealed class WarningsHandle
         _link.CheckAsync(
             $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}{(hints ? "&hints=true" : "")}", cancellationToken);
 
-    private sealed record WarningsResponse(IReadOnlyList<NomadWarning> Warnings, IReadOnlyList<NomadWarning>? Hints);
+    private sealed record WarningsResponse(IReadOnlyList<NomadWarning> Warnings, IReadOnlyList<NomadWarning> Hints);
 }

@@ -77,7 +77,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             "PASS: TestAllowed", "PASS: TestEnvironment", "PASS: TestLimit", "PASS: TestBusyMachine", "PASS: TestClutter",
             "PASS: TestRunEndsWithItsWorker", "PASS: TestRunJob", "PASS: TestChild", "PASS: TestExtraClutter",
             "PASS: TestHoldStopsTheClock", "PASS: TestPauseAfterHold", "FAIL: TestSleepInHold", "A hold stops the clock",
-            "PASS: TestWaitForThreads", "PASS: TestOldServer/without", "too old for WaitForThreads: install ",
+            "PASS: TestWaitForThreads",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
     }

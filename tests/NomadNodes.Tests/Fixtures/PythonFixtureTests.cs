@@ -138,7 +138,7 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
 
     protected override void AssertVerdicts(string output)
     {
-        Assert.True(output.Contains("4 failed, 13 passed in", StringComparison.Ordinal), output);
+        Assert.True(output.Contains("4 failed, 12 passed in", StringComparison.Ordinal), output);
         Assert.Contains("test_allowed PASSED", output, StringComparison.Ordinal);
         Assert.Contains("test_environment PASSED", output, StringComparison.Ordinal);
     }

@@ -80,5 +80,5 @@ internal static class BlockedStart
 
     private static async Task<bool> HasTimerOrWatcherAsync(ServerLink cluster) =>
         cluster.Clock.Provider?.Timers.Next is not null
-        || await new ServerLooks(cluster, isEarlierServer: false).TakeAsync() is { Watchers: > 0 } or { Polling: true };
+        || await new ServerLooks(cluster).TakeAsync() is { Watchers: > 0 } or { Polling: true };
 }

@@ -10,13 +10,10 @@ internal sealed record ClockReading(string Mode, double Scale, DateTimeOffset No
 
     public const string Virtual = "virtual";
 
-    /// <summary>Gets the Unix time that a reset would set. Earlier builds of the server do not report it.</summary>
-    public long? ResetUnixMs { get; init; }
+    /// <summary>Gets the Unix time that a reset would set.</summary>
+    public long ResetUnixMs { get; init; }
 
-    /// <summary>Gets whether the server is such a build. It rejects the members of a step that it does not know.</summary>
-    public bool IsOfEarlierServer => ResetUnixMs is null;
-
-    public DateTimeOffset? AfterReset => ResetUnixMs is { } milliseconds ? DateTimeOffset.FromUnixTimeMilliseconds(milliseconds) : null;
+    public DateTimeOffset AfterReset => DateTimeOffset.FromUnixTimeMilliseconds(ResetUnixMs);
 
     /// <summary>Gets how many times faster than real time the clock runs.</summary>
     public double Speed => Mode switch { "real" => 1, "scaled" => Scale, _ => 0 };

@@ -59,7 +59,7 @@ internal sealed class RunProgress(DateTimeOffset now, TimeSpan span, TimeSpan pa
 
     public void Note(ServiceStep step)
     {
-        var index = step.NodesAndJobsIndex ?? step.Index;
+        var index = step.NodesAndJobsIndex;
         if (index != _changeIndex || step.RealTimeMs is not null)
         {
             _changeIndex = index;

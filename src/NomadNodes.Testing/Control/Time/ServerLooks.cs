@@ -1,9 +1,7 @@
 namespace NomadNodes.Testing.Control;
 
 /// <summary>Asks the server what the requests of the service do, with steps that do not advance the clock.</summary>
-/// <param name="link">The connection to the server.</param>
-/// <param name="isEarlierServer">Whether the server knows only the first four members of a step.</param>
-internal sealed class ServerLooks(ServerLink link, bool isEarlierServer)
+internal sealed class ServerLooks(ServerLink link)
 {
     private static readonly TimeSpan LongestDurationOfAStep = TimeSpan.FromHours(1);
 
@@ -39,13 +37,7 @@ internal sealed class ServerLooks(ServerLink link, bool isEarlierServer)
     private Task<ServiceStep> SendAsync(TimeSpan nextWithin)
     {
         var none = TimeSpan.Zero;
-        var body = LinkJson.NodeOf(new { By = none, Timeout = none, Pause = none, Silence = none });
-        if (!isEarlierServer)
-        {
-            body[nameof(PollingAfter)] = GoDurationText.Of(PollingAfter);
-            body["NextWithin"] = GoDurationText.Of(nextWithin);
-        }
-
+        var body = LinkJson.NodeOf(new { By = none, Timeout = none, Pause = none, Silence = none, PollingAfter, NextWithin = nextWithin });
         return link.PostAsync<ServiceStep>(ServiceStep.Path, body, CancellationToken.None);
     }
 }

@@ -7,8 +7,8 @@ internal sealed record ServiceStep(bool Waiting, string Reason, DateTimeOffset N
 
     public ulong Index { get; init; }
 
-    /// <summary>Gets the index of the last change of a node or a job. Earlier builds of the server do not report it.</summary>
-    public ulong? NodesAndJobsIndex { get; init; }
+    /// <summary>Gets the index of the last change of a node or a job.</summary>
+    public ulong NodesAndJobsIndex { get; init; }
 
     /// <summary>Gets the number of requests that the service has sent.</summary>
     public long Requests { get; init; }
