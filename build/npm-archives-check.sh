@@ -63,9 +63,6 @@ check_clone() {
     passes node --test
     passes npx nomadnodes exec -- npm test
     passes npm run exec
-    # npm 10 does this in a project with the server archives of 0.8.0.
-    rm node_modules/.bin/nomadnodes
-    as_user npx nomadnodes --version
 }
 
 # The test gets only the addresses that the sample workflow sets, and cannot start a server itself.

@@ -27,7 +27,7 @@ public sealed class LeftBehindTests
         await nomad.Clock.AdvanceAsync(5 * second);
         Assert.Matches($"{drained}[.]", await ExplainAsync(client));
 
-        await nomad.Nodes.TerminateAsync(node.ID);
+        await nomad.Nodes.TerminateAsync(node.ID, byService: false);
         Assert.Contains("is still ineligible; its machine is off.", await ExplainAsync(client), StringComparison.Ordinal);
 
         await PutAsync(client, $"/v1/node/{node.ID}/eligibility", """{"Eligibility": "eligible"}""");

@@ -23,10 +23,6 @@ internal static class ManualFiles
         DocumentationControlEndpoints.Names().Any(name => PathOf(name) == path)
         || typeof(ManualFiles).Assembly.GetManifestResourceInfo(Prefix + path) is not null;
 
-    /// <summary>Returns the path and the fragment that replace the path of a moved page, or null.</summary>
-    public static string? FindMoved(string path) =>
-        path.Split('/') is ["docs", var name] && MovedPages.Find(name) is { } moved ? PathOf(moved.Name) + moved.Fragment : null;
-
     /// <summary>Returns the response for a picture, the style sheet or the script, or null if there is no such file.</summary>
     public static IResult? FindAsset(string path) =>
         new FileExtensionContentTypeProvider().TryGetContentType(path, out var type)

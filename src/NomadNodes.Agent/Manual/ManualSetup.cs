@@ -42,7 +42,6 @@ internal static class ManualSetup
     private static IResult Find(string path) =>
         path.Length == 0 ? Html(ManualLayout.Of(ManualContents.Beginning.Page))
         : ManualPage.All.FirstOrDefault(page => page.Path == path) is { } page ? Html(ManualLayout.Of(page))
-        : ManualFiles.FindMoved(path) is { } moved ? TypedResults.Redirect(Address + moved)
         : ManualFiles.FindAsset(path) ?? Html(ManualLayout.NotFound(path), StatusCodes.Status404NotFound);
 
     private static ContentHttpResult Html(string page, int status = StatusCodes.Status200OK) =>

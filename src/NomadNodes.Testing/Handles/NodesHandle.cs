@@ -1,5 +1,4 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json.Nodes;
 using NomadNodes.Testing.Builders;
@@ -159,11 +158,6 @@ public sealed class NodesHandle
     /// expires. A machine that still boots never joins, and neither does one whose node was purged. The machine stays off until
     /// a reboot, a registration, or the end of its silence.
     /// </summary>
-    /// <returns>False if the cluster has no such machine, for example after a purge of its node.</returns>
-    public Task<bool> TerminateAsync(string id, CancellationToken cancellationToken = default) =>
-        SendIfKnownAsync(HttpMethod.Put, ControlPathOf(id) + "/terminate", null, cancellationToken);
-
-    /// <summary>Ends the machine like <see cref="TerminateAsync(string, CancellationToken)"/>, and says who has ordered it.</summary>
     /// <param name="id">The node's ID.</param>
     /// <param name="byService">
     /// True in a fake cloud: the end of a busy machine then gets the warning <see cref="WarningKinds.RemovedWhileRunning"/>. False for the
@@ -179,24 +173,6 @@ public sealed class NodesHandle
     /// machine is off for longer than its heartbeat TTL. Otherwise, it keeps its allocations, and their tasks start again.
     /// </summary>
     /// <param name="id">The node's ID.</param>
-    /// <param name="joinAfter">
-    /// The time on the cluster's clock for which the machine is off. Without it, the machine is back at once, so a service that does not
-    /// wait for it is not found.
-    /// </param>
-    /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
-    /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
-    /// <param name="cancellationToken">A token that cancels the call.</param>
-    /// <exception cref="ArgumentOutOfRangeException">A time is negative.</exception>
-    public Task<NomadAgent> RebootAsync(
-        string id,
-        TimeSpan joinAfter = default,
-        TimeSpan readyAfter = default,
-        IReadOnlyDictionary<string, string>? meta = null,
-        CancellationToken cancellationToken = default) =>
-        SendRebootAsync(id, byService: null, joinAfter, readyAfter, meta, extraAttributes: null, cancellationToken);
-
-    /// <summary>Turns the machine off and on, and says who has ordered it. It returns at once.</summary>
-    /// <param name="id">The node's ID.</param>
     /// <param name="byService">
     /// True in a fake cloud: the end of a busy machine then gets the warning <see cref="WarningKinds.RemovedWhileRunning"/>. False for the
     /// test's own trouble, which gets no warning and no hint.
@@ -209,7 +185,6 @@ public sealed class NodesHandle
     /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="ArgumentOutOfRangeException">A time is negative.</exception>
-    [OverloadResolutionPriority(-1)] // The literal default as the second argument means joinAfter.
     public Task<NomadAgent> RebootAsync(
         string id,
         bool byService,
@@ -230,7 +205,6 @@ public sealed class NodesHandle
     /// <param name="meta">The new static metadata, or null to keep it.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="ArgumentOutOfRangeException">A time is negative.</exception>
-    [OverloadResolutionPriority(-2)] // The literal default as the second argument means joinAfter.
     public Task<NomadAgent> RebootAsync(
         string id,
         IReadOnlyDictionary<string, string> extraAttributes,

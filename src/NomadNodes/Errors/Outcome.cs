@@ -5,7 +5,7 @@ namespace NomadNodes.Errors;
 /// <summary>
 /// The result of a service: a value, or the error to return to the client. Expected errors are values and not exceptions.
 /// </summary>
-public readonly struct Outcome<T>
+internal readonly struct Outcome<T>
 {
     private readonly T? _value;
 
@@ -33,7 +33,7 @@ public readonly struct Outcome<T>
 /// <summary>An error response: the status code and the exact plain text of the body. No newline is added.</summary>
 /// <param name="Status">The status code, from 400 to 599.</param>
 /// <param name="Text">The text that a real server writes. It can be empty.</param>
-public sealed record ApiError(int Status, string Text)
+internal sealed record ApiError(int Status, string Text)
 {
     /// <summary>Gets whether the text is the JSON of a record, in the same form as in a successful response.</summary>
     internal bool IsRecord { get; init; }

@@ -1,7 +1,7 @@
 namespace NomadNodes.Errors;
 
 /// <summary>The errors that the API returns before a service handles the request.</summary>
-public static class RequestErrors
+internal static class RequestErrors
 {
     public static ApiError InvalidMethod { get; } = new(405, "Invalid method");
 

@@ -4,5 +4,5 @@ namespace NomadNodes.Errors;
 public abstract class ServerFaultException(string message, Exception? inner) : Exception(message, inner)
 {
     /// <summary>Gets the error that the API returns. The message of the exception is for the operator of the server.</summary>
-    public abstract ApiError Error { get; }
+    internal abstract ApiError Error { get; }
 }

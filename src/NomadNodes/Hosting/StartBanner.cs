@@ -5,7 +5,7 @@ using NomadNodes.Settings;
 namespace NomadNodes;
 
 /// <summary>The text that the program prints after the start of the server.</summary>
-public static class StartBanner
+internal static class StartBanner
 {
     public static string Of(ServerApp app)
     {

@@ -4,7 +4,7 @@ namespace NomadNodes.Model;
 public static class NomadVersion
 {
     /// <summary>The version in the form of <c>nomad version</c> and of the responses of the agent.</summary>
-    public const string Text = Number + "-dev";
+    internal const string Text = Number + "-dev";
 
     /// <summary>The number of the release.</summary>
     internal const string Number = "2.0.6";

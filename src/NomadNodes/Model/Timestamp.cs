@@ -3,7 +3,7 @@ namespace NomadNodes.Model;
 /// <summary>
 /// A time in nanoseconds with its UTC offset. The default value is Go's zero time, 0001-01-01T00:00:00Z, which is null in JSON.
 /// </summary>
-public readonly record struct Timestamp : IComparable<Timestamp>
+internal readonly record struct Timestamp : IComparable<Timestamp>
 {
     private const long SecondsToUnixEpoch = 62_135_596_800;
     private const int LargestOffsetMinutes = 14 * 60;

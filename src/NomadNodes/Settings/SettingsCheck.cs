@@ -4,7 +4,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Settings;
 
 /// <summary>Validates settings. All errors are reported together, each with the allowed values.</summary>
-public static class SettingsCheck
+internal static class SettingsCheck
 {
     // Each cluster has a separate thread.
     private const int MaxClusters = 10_000;

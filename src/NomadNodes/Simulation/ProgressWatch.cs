@@ -109,5 +109,5 @@ internal sealed class NoProgressException(string component, StepSubject? subject
         + "at one instant. The component is stopped until the next write or reset. This is a defect of NomadNodes.",
     inner: null)
 {
-    public override ApiError Error => new(500, Message);
+    internal override ApiError Error => new(500, Message);
 }

@@ -8,7 +8,7 @@ namespace NomadNodes.Storage;
 /// </summary>
 public sealed class StorageException(string message, Exception? inner = null) : ServerFaultException(message, inner)
 {
-    public override ApiError Error => Response;
+    internal override ApiError Error => Response;
 
     /// <summary>Gets what the clients are told.</summary>
     internal ApiError Response { get; init; } = RequestErrors.NotSaved;

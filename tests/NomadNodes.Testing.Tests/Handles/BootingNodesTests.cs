@@ -44,14 +44,14 @@ public sealed class BootingNodesTests
         await nomad.Nodes.SetMetaAsync(node.ID, "flag", null);
         Assert.Equal(["boot=1", "role=web"], await MetaAsync());
 
-        var agent = await nomad.Nodes.RebootAsync(node.ID, Minute, 2 * Minute, new Dictionary<string, string> { ["boot"] = "2" });
+        var agent = await nomad.Nodes.RebootAsync(node.ID, byService: false, Minute, 2 * Minute, new Dictionary<string, string> { ["boot"] = "2" });
 
         Assert.Equal((true, 2 * Minute), (agent.Silent, agent.ReadyAt - agent.JoinsAt));
         await nomad.Clock.AdvanceAsync(3 * Minute);
         Assert.Equal("ready", (await nomad.Nodes.GetAsync(node.ID)).Status);
         Assert.Equal(["boot=2", "role=web"], await MetaAsync());
         Assert.Empty(await nomad.Requests.ListAsync());
-        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => nomad.Nodes.RebootAsync(node.ID, -Minute));
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => nomad.Nodes.RebootAsync(node.ID, byService: false, -Minute));
 
         async Task<IEnumerable<string>> MetaAsync() =>
             (await nomad.Nodes.GetAsync(node.ID)).Meta.Select(pair => $"{pair.Key}={pair.Value}").Order();
@@ -84,9 +84,9 @@ public sealed class BootingNodesTests
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         var nodes = await nomad.Nodes.AddAsync(2, (n, i) => n.JoinsAfter(i * Minute));
 
-        Assert.True(await nomad.Nodes.TerminateAsync(nodes[0].ID));
-        Assert.True(await nomad.Nodes.TerminateAsync(nodes[1].ID));
-        Assert.False(await nomad.Nodes.TerminateAsync(nodes[1].ID));
+        Assert.True(await nomad.Nodes.TerminateAsync(nodes[0].ID, byService: false));
+        Assert.True(await nomad.Nodes.TerminateAsync(nodes[1].ID, byService: false));
+        Assert.False(await nomad.Nodes.TerminateAsync(nodes[1].ID, byService: false));
 
         await nomad.Clock.AdvanceAsync(5 * Minute);
         Assert.Equal([(nodes[0].ID, "down")], (await nomad.Nodes.ListAsync()).Select(node => (node.ID, node.Status)));

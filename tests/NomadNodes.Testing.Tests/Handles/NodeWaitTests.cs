@@ -106,7 +106,7 @@ public sealed class NodeWaitTests
         var node = await nomad.Nodes.AddAsync(n => n.JoinsAfter(TimeSpan.FromMinutes(1)));
 
         await Assert.ThrowsAsync<NomadTimeoutException>(() => nomad.Nodes.WaitForRemovalAsync(node.ID, Timeouts.Short));
-        await nomad.Nodes.TerminateAsync(node.ID);
+        await nomad.Nodes.TerminateAsync(node.ID, byService: false);
 
         await nomad.Nodes.WaitForRemovalAsync(node.ID);
     }

@@ -74,18 +74,12 @@ internal static class NodeCalls
             var memory = (await http.GetFromJsonAsync<JsonNode>($"/v1/client/stats?node_id={Veteran}"))!["Memory"]!;
             Assert.Equal(0.5, (double)memory["Used"]! / (double)memory["Total"]!, precision: 2);
         }),
-        new("Nodes.TerminateAsync(id)", VeteranAndItsJobs, async (past, _) =>
-        {
-            Assert.True(await past.Nomad.Nodes.TerminateAsync(Veteran));
-            Assert.False(await past.Nomad.Nodes.TerminateAsync(Purged));
-            await AssertGoesDownAsync(past);
-        }),
         new("Nodes.TerminateAsync(id, byService)", VeteranAndItsJobs, async (past, _) =>
         {
             Assert.True(await past.Nomad.Nodes.TerminateAsync(Veteran, byService: false));
+            Assert.False(await past.Nomad.Nodes.TerminateAsync(Purged, byService: false));
             await AssertGoesDownAsync(past);
         }),
-        new("Nodes.RebootAsync(id)", VeteranAndItsJobs, (past, _) => AssertRebootsAsync(past, past.Nomad.Nodes.RebootAsync(Veteran, Boot))),
         new("Nodes.RebootAsync(id, byService)", VeteranAndItsJobs, (past, _) =>
             AssertRebootsAsync(past, past.Nomad.Nodes.RebootAsync(Veteran, byService: false, Boot))),
         new("Nodes.RebootAsync(id, extraAttributes)", VeteranAndItsJobs, async (past, round) =>

@@ -10,15 +10,6 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 {
     private const string Start = "/_emulator/manual/";
 
-    // The pages of docs/ that a version has served. A name is never removed here: MovedPages keeps its address working.
-    private static readonly string[] Published =
-    [
-        "acls", "architecture", "aspire", "back-up-data", "ci", "clients", "commands", "compatibility", "container", "control-api",
-        "dashboard", "drain-a-node", "filter-language", "find-nodes", "inject-faults", "install", "internals", "logs-and-metrics",
-        "manual-clock", "node-pools", "nomad-agent", "nomad-command", "parallel-suites", "performance", "platforms", "releasing",
-        "seed-a-cluster", "settings", "testing", "upgrade", "versions", "warnings", "watch-nodes",
-    ];
-
     private readonly HttpClient _client = program.CreateDefaultClient();
 
     [Fact]
@@ -59,43 +50,6 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         }
 
         Assert.Equal(Pages().Order(), Links().Matches(navigation).Select(link => link.Groups[1].Value).Order());
-    }
-
-    [Fact]
-    public async Task PublishedAddresses_LeadToAPage()
-    {
-        await using var library = await TestServer.StartAsync();
-        using var markdown = new HttpClient { BaseAddress = library.Address };
-        foreach (var name in Published.Select(name => name + ".md"))
-        {
-            var address = $"{Start}docs/{name}";
-            using var response = await BrowseAsync(_client, address);
-            var target = (response.Headers.Location?.OriginalString ?? address).Split('#');
-
-            Assert.Contains(target[0], Pages());
-            if (target is [var page, var anchor])
-            {
-                Assert.Contains($"id=\"{anchor}\"", await _client.GetStringAsync(page), StringComparison.Ordinal);
-            }
-
-            Assert.Equal(
-                await File.ReadAllTextAsync(Repository.PathOf(target[0][Start.Length..])),
-                await markdown.GetStringAsync($"/_emulator/docs/{name}"));
-        }
-    }
-
-    [Theory]
-    [InlineData("the-test-checks-only-the-final-state")]
-    [InlineData("the-fake-cloud-does-not-report-terminations")]
-    [InlineData("the-fake-cloud-terminates-a-machine-at-once")]
-    [InlineData("all-slow-work-is-in-the-namespace-default")]
-    [InlineData("most-nodes-are-empty")]
-    public async Task PublishedAnchorOfAFalsePass_LeadsToTheBusyPool(string anchor)
-    {
-        var paragraphs = (await _client.GetStringAsync(Start + "docs/false-passes.md")).Split("<p>");
-
-        var paragraph = Assert.Single(paragraphs, text => text.Contains($"id=\"{anchor}\"", StringComparison.Ordinal));
-        Assert.Contains("busy-pool.md", paragraph, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -30,14 +30,12 @@ internal static class DocumentationControlEndpoints
             "text/html; charset=utf-8");
     }
 
-    // A moved page has no redirect here, because curl would not follow it.
     private static Results<FileStreamHttpResult, ControlError> Show(string name)
     {
         var names = Names();
-        var page = names.Contains(name) ? name : MovedPages.Find(name)?.Name;
-        return page is null
+        return !names.Contains(name)
             ? new ControlError([Suggestion.NotFound("page", name, names)], StatusCodes.Status404NotFound)
-            : TypedResults.Stream(EmbeddedPages.Open(page), "text/plain; charset=utf-8");
+            : TypedResults.Stream(EmbeddedPages.Open(name), "text/plain; charset=utf-8");
     }
 
     public static List<string> Names() => [.. EmbeddedPages.Names.Order(StringComparer.OrdinalIgnoreCase)];
