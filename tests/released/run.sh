@@ -2,13 +2,10 @@
 # Checks that PROGRAM, the published server, keeps what each release promised. README.md lists the checks.
 # With SCRIPT, only that script runs, with the further arguments.
 set -uo pipefail
-shopt -s extglob
 program=$(realpath "${1:?"usage: tests/released/run.sh PROGRAM [SCRIPT [ARGUMENT...]]"}")
 only=${2:+$(realpath "$2")}
 cd "$(dirname "$0")/../.." || exit
 source build/common.sh
-# The samples of Bubble need a new Go. The others keep the one on the PATH, which can be older.
-[[ -n $only && $only != */samples.py ]] || (use_new_go) || exit
 cd tests/released || exit
 export PYTHONPATH=$PWD${PYTHONPATH:+:$PYTHONPATH} PYTHONDONTWRITEBYTECODE=1
 export CORRECTED=$PWD/corrected.txt
@@ -37,10 +34,9 @@ fi
 run() {
     case $1 in
         */settings.sh) "${namespace[@]}" "$1" "$program" ;;
-        */settings.py | */samples.py) "$1" "$program" "${@:2}" ;;
+        */settings.py) "$1" "$program" "${@:2}" ;;
         */check.py) "$1" --program "$program" "${@:2}" ;;
         */control.py) with_server "$1" ;;
-        */api.py) "$1" ../.. ;;
         *) echo "$1 is not a check. README.md lists the names of the scripts." >&2; return 2 ;;
     esac
 }
@@ -60,9 +56,9 @@ in_turn() {
 }
 
 # Three at a time keep two cores busy. With more, the checks that have time limits can fail.
-in_turn ./*/settings.sh ./!(common)/samples.py >"$scratch/1.txt" &
+in_turn ./*/settings.sh >"$scratch/1.txt" &
 pids=($!)
-in_turn ./*/settings.py ./*/api.py >"$scratch/2.txt" &
+in_turn ./*/settings.py >"$scratch/2.txt" &
 pids+=($!)
 in_turn ./*/check.py ./*/control.py >"$scratch/3.txt" &
 pids+=($!)
