@@ -27,7 +27,7 @@ internal static class ExecCommand
         and reports the runs that fail. In a sweep, the command gets no standard input.
 
         Use --script for a command without assertions. NomadNodes advances the clock while the command waits,
-        and checks the cluster afterwards.
+        and checks the cluster afterwards. Each warning and hint fails the run, unless --allow names its kind.
         """;
 
     // The environment can describe a permanent server, as that of the container image does. Only the command line overrides the values.
@@ -53,9 +53,11 @@ internal static class ExecCommand
         sweep.AddTo(command);
         command.SetAction((parsed, _) =>
         {
+            // A script has no assertions, so everything that the server has seen counts.
+            var hintsFail = parsed.GetValue(strictHints) || parsed.GetValue(script);
             var rules = new MistakeRules(
-                WarningsFail: parsed.GetValue(strict) || parsed.GetValue(strictHints),
-                HintsFail: parsed.GetValue(strictHints),
+                WarningsFail: hintsFail || parsed.GetValue(strict),
+                HintsFail: hintsFail,
                 Allowed: [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]);
             var errors = new List<string>();
             var plan = sweep.Read(parsed, errors);

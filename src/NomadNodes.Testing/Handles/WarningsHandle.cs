@@ -23,16 +23,16 @@ public sealed class WarningsHandle
     public async Task<IReadOnlyList<NomadWarning>> ListHintsAsync(CancellationToken cancellationToken = default) =>
         (await _link.GetAsync<WarningsResponse>(Path, cancellationToken)).Hints;
 
-    /// <summary>Checks that there are no warnings. Hints do not count.</summary>
-    /// <param name="allow">The <see cref="WarningKinds"/> that the test intends.</param>
+    /// <summary>Checks that there are no warnings and no hints.</summary>
+    /// <param name="allow">The <see cref="WarningKinds"/> and <see cref="HintKinds"/> that the test intends.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    /// <exception cref="NomadAssertionException">There are other warnings. The message has their texts.</exception>
+    /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
     public Task ShouldBeEmptyAsync(IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
-        ShouldBeEmptyAsync(hints: false, allow, cancellationToken);
+        ShouldBeEmptyAsync(hints: true, allow, cancellationToken);
 
     /// <summary>Checks that there are no warnings, and no hints if they count.</summary>
-    /// <param name="hints">Whether hints fail the check, too.</param>
+    /// <param name="hints">Whether hints fail the check, too. Pass false to check only the warnings.</param>
     /// <param name="allow">The <see cref="WarningKinds"/> and <see cref="HintKinds"/> that the test intends.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>

@@ -24,7 +24,7 @@ public sealed class WarningsTests
     }
 
     [Fact]
-    public async Task Hint_FailsTheCheck_OnlyOnRequest()
+    public async Task Hint_FailsTheCheck_UnlessItIsLeftOutOrAllowed()
     {
         await using var nomad = await NomadServer.StartAsync();
         var node = await nomad.Nodes.AddAsync();
@@ -34,9 +34,9 @@ public sealed class WarningsTests
 
         var hint = Assert.Single(await nomad.Warnings.ListHintsAsync());
         Assert.Equal(HintKinds.PurgedWhileAlive, hint.Kind);
-        await nomad.Warnings.ShouldBeEmptyAsync();
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true, allow: [HintKinds.PurgedWhileAlive]);
-        var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync(hints: true));
+        await nomad.Warnings.ShouldBeEmptyAsync(hints: false);
+        await nomad.Warnings.ShouldBeEmptyAsync(allow: [HintKinds.PurgedWhileAlive]);
+        var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync());
         Assert.Contains($"purged-while-alive: {hint.Text}", failure.Message, StringComparison.Ordinal);
     }
 

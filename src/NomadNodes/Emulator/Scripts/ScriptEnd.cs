@@ -26,7 +26,7 @@ internal sealed record ScriptEnd(int Code, ClusterPicture Cluster)
     /// <summary>Gets the first sentence of the warning removed-while-running, or null if there is none or it is allowed.</summary>
     public string? LostWork { get; init; }
 
-    /// <summary>Gets the kinds of warnings and hints that fail the run because of --strict or --strict-hints.</summary>
+    /// <summary>Gets the kinds of warnings and hints that fail the run, because --allow does not name them.</summary>
     public IReadOnlyList<string> Mistakes { get; init; } = [];
 
     /// <summary>Gets the script's checks whose last response was 417, in this start or an earlier one.</summary>

@@ -36,7 +36,7 @@ internal static class WarningKind
     public static IReadOnlyList<string> Allowable { get; } = [.. All, .. HintKind.All];
 }
 
-/// <summary>The values of <see cref="Warning.Kind"/> for hints: likely mistakes, which fail a check only on request.</summary>
+/// <summary>The values of <see cref="Warning.Kind"/> for hints, which are likely mistakes.</summary>
 internal static class HintKind
 {
     public const string AbandonedQuery = "abandoned-query";
