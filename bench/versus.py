@@ -26,7 +26,7 @@ from raw_http import Request, send
 from real_server import RealServer, free_ports, require_real_nomad
 
 # The values of NomadVersion for the two forms of JSON.
-VERSIONS = ("2.0", "2.0-linux")
+VERSIONS = ("2.0", "2.0-macos")
 EACH_NODE = 'local n = 0; request = function() n = n % #ids + 1; return wrk.format("GET", "/v1/node/" .. ids[n]) end'
 EACH_POOL = """local n = 0; request = function() n = n + 1
   return wrk.format("PUT", "/v1/node/pools", nil, string.format('{"Name": "p%d", "Description": "%d-%d"}', n % 1000, os.time(), n)) end"""

@@ -69,7 +69,7 @@ public static class NomadNodesResourceBuilderExtensions
     /// <summary>Sets the version of Nomad that nodes, node pools and scheduling follow.</summary>
     /// <param name="builder">The server.</param>
     /// <param name="version">
-    /// One of <see cref="NomadVersions.Names"/>, or a full version such as <c>1.9.7</c>. Each can end with <c>-linux</c>.
+    /// One of <see cref="NomadVersions.Names"/>, or a full version such as <c>1.9.7</c>. Each can end with <c>-macos</c>.
     /// </param>
     public static IResourceBuilder<NomadNodesResource> WithNomadVersion(this IResourceBuilder<NomadNodesResource> builder, string version)
     {

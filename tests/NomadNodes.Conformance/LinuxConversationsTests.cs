@@ -3,7 +3,7 @@ using NomadNodes.Conformance.Scenarios;
 
 namespace NomadNodes.Conformance;
 
-/// <summary>With the suffix <c>-linux</c>, the server must also have the order and the nulls of a plain build.</summary>
+/// <summary>Without the suffix <c>-macos</c>, the server must also have the order and the nulls of a plain build.</summary>
 [Collection(ServerUnderTest.SharedByReplays)]
 public sealed class LinuxConversationsTests(LinuxReplays replays) : IClassFixture<LinuxReplays>
 {

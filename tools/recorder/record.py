@@ -23,7 +23,7 @@ from real_server import RealServer, merge, new_server, require_real_nomad
 
 # The version whose recordings are in the folder "recordings".
 DEFAULT_VERSION = "2.0"
-# From this version on, NomadNodes has the form of a plain build with the suffix -linux.
+# From this version on, NomadNodes has the form of a plain build by default.
 FIRST_PLAIN_VERSION = (1, 11)
 
 

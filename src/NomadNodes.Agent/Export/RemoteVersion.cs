@@ -13,7 +13,7 @@ internal static class RemoteVersion
     public static async Task<string> DescribeAsync(RemoteCluster cluster, bool suitsRehearsal)
     {
         var members = await FindMembersAsync(cluster);
-        var suffix = HasLinuxJson(members) ? EmulatedVersion.LinuxSuffix : "";
+        var suffix = HasMacJson(members) ? EmulatedVersion.MacSuffix : "";
         if (VersionIn(members) is not { } text)
         {
             return $" The cluster did not report its version.{(suffix.Length > 0 ? Recommend(EmulatedVersion.DefaultText) : "")}";
@@ -52,7 +52,7 @@ internal static class RemoteVersion
     }
 
     // Nomad: ServerName is the first field, unless the server sorts the fields.
-    private static bool HasLinuxJson(JsonObject? list) => list?.IndexOf("Members") is 0 && list.ContainsKey("ServerName");
+    private static bool HasMacJson(JsonObject? list) => list?.IndexOf("ServerName") is 0;
 
     private static string? VersionIn(JsonObject? list)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.OpenApi;
 using NomadNodes.Emulator;
@@ -94,8 +95,12 @@ internal sealed class ResponseMaker
             ? _schemas.OfControlResponse(
                 type, hasWarnings: type == source.Result && source.Doc.Body is { } body && body.Example.Type != type)
             : _schemas.OfResponse(example, source.Id);
-        return new() { Schema = schema, Example = JsonNode.Parse(example.Json) };
+        var json = JsonNode.Parse(example.Json);
+        return new() { Schema = schema, Example = source.IsControl ? json : AsOnLinux(json) };
     }
+
+    // An example shows what a server with the default settings sends.
+    private static JsonNode? AsOnLinux(JsonNode? json) => JsonNode.Parse(LinuxJson.Of(JsonSerializer.SerializeToUtf8Bytes(json)).Span);
 
     private OpenApiHeaderReference Header(HeaderDoc header)
     {

@@ -38,9 +38,9 @@ internal static class StartBanner
             lines.Add($"  version  Nomad {version.Label} for nodes, node pools and scheduling, and in part for jobs and event streams");
         }
 
-        if (version is { HasLinuxJson: true })
+        if (version is { HasLinuxJson: false } && !version.Api.Has(VersionRules.LinuxHasTheJsonOfOtherSystems))
         {
-            lines.Add("  JSON     as Nomad for Linux sends it: with sorted fields, and without some nulls");
+            lines.Add("  JSON     as Nomad for macOS and Windows sends it, with more nulls than on Linux");
         }
 
         if (FindWarning(settings) is { } warning)

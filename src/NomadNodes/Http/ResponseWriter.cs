@@ -60,7 +60,7 @@ internal static class ResponseWriter
     internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty) =>
         WriteJsonAsync(context, new SingleBody(json), pretty);
 
-    /// <summary>Writes the JSON of a row, which keeps a compressed block only of the default form.</summary>
+    /// <summary>Writes the JSON of a row, which keeps a compressed block only of the form for macOS.</summary>
     internal static Task WriteObjectAsync(HttpContext context, IStoredObject row, bool pretty) =>
         !HasLinuxJson(context) && CodingOfKeptBlocks(context, pretty) is not ContentCoding.None and var coding
             ? WriteBlocksAsync(context, new SingleBlock(row.Compressed, coding), coding)

@@ -59,7 +59,7 @@ internal sealed class Scenario
 
     private async Task RunAsync()
     {
-        await _driver.ResetAsync(_recording.Acl, _recording.Version);
+        await _driver.ResetAsync(_recording.Acl, _recording.Setting);
         foreach (var step in _recording.Steps)
         {
             await RunAsync(step);

@@ -21,14 +21,19 @@ internal sealed record Recording(string Id, string Name, bool Acl, IReadOnlyList
     /// </summary>
     public bool IsPlain { get; init; }
 
-    /// <summary>Gets whether the replay meets the default form of JSON, although the recording has the plain one.</summary>
-    public bool MeetsOtherForm => IsPlain && EmulatedVersion.Parse(Version ?? EmulatedVersion.DefaultText) is not { HasLinuxJson: true };
+    /// <summary>Gets whether the replay meets the JSON of macOS, although the recording has the plain form.</summary>
+    public bool MeetsOtherForm => IsPlain && EmulatedVersion.Parse(Setting) is not { HasLinuxJson: true };
+
+    /// <summary>Gets the value of NomadVersion for the replay. The recordings of 2.0 have the JSON of macOS.</summary>
+    public string Setting => (Version ?? EmulatedVersion.DefaultText) + (IsOnLinux ? "" : EmulatedVersion.MacSuffix);
+
+    private bool IsOnLinux { get; init; }
 
     /// <summary>The least time that a replay takes, by the waits it prescribes.</summary>
     public TimeSpan Waits => Steps.Aggregate(TimeSpan.Zero, (sum, step) => sum + WaitOf(step));
 
     /// <summary>Returns the recording for a replay against the release of its version for Linux.</summary>
-    public Recording OnLinux() => this with { Version = (Version ?? EmulatedVersion.DefaultText) + "-linux" };
+    public Recording OnLinux() => this with { IsOnLinux = true };
 
     public static Recording Read(string file)
     {

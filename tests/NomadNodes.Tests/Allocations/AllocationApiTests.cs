@@ -30,7 +30,7 @@ public sealed class AllocationApiTests : ServerTest
         await PlaceAsync();
 
         Assert.Equal(
-            (HttpStatusCode.OK, """[{"Name":"hi","Command":"/bin/echo","Args":["a"],"TaskName":"t","TaskGroupName":"g"}]"""),
+            (HttpStatusCode.OK, """[{"Args":["a"],"Command":"/bin/echo","Name":"hi","TaskGroupName":"g","TaskName":"t"}]"""),
             await Server.SendAsync("GET", "/v1/job/web/actions"));
         Assert.Equal((HttpStatusCode.InternalServerError, "Unknown job \"nope\""), await Server.SendAsync("GET", "/v1/job/nope/actions"));
     }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using NomadNodes.Tests.State;
 using NomadNodes.Tests.Support;
 
@@ -10,12 +11,12 @@ public sealed class DeploymentReadServiceTests : IAsyncLifetime
 
     private readonly TestServer _server = new();
 
-    /// <summary>Path, status, index ("" for none), how the body begins.</summary>
+    /// <summary>Path, status, index ("" for none), and a pattern of the body or the start of the error.</summary>
     public static TheoryData<string, int, string, string> Reads => new()
     {
-        { "/v1/deployments", 200, "8", $"[{{\"ID\":\"{StateWrites.Id(5)}\"," },
+        { "/v1/deployments", 200, "8", $"^\\[{{.*\"ID\":\"{StateWrites.Id(5)}\"," },
         { "/v1/deployments?prefix=a", 500, "", "index error: Input (without hyphens) must be even length" },
-        { $"/v1/deployment/{StateWrites.Id(5)}", 200, "9", "{\"ID\":" },
+        { $"/v1/deployment/{StateWrites.Id(5)}", 200, "9", "^{.*\"ID\":" },
         { $"/v1/deployment/{Unknown}", 404, "8", "deployment not found" },
         { "/v1/deployment/short", 500, "", "deployment lookup failed: index error: UUID must be 36 characters" },
     };
@@ -37,6 +38,6 @@ public sealed class DeploymentReadServiceTests : IAsyncLifetime
 
         Assert.Equal(status, (int)response.StatusCode);
         Assert.Equal(index, response.Headers.TryGetValues("X-Nomad-Index", out var values) ? values.Single() : "");
-        Assert.StartsWith(body, text, StringComparison.Ordinal);
+        Assert.Matches(status == 200 ? body : "^" + Regex.Escape(body), text);
     }
 }

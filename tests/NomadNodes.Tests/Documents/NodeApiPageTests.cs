@@ -49,7 +49,7 @@ public sealed class NodeApiPageTests
         var ofNodes = ManualTable.RowsOf(Page, "| field of a node | in lists | value |").ToList();
 
         AssertFields(await server.ReadNodeAsync(Node), ofNodes.Where(cells => cells[1] != "only in lists"));
-        AssertFields((await server.SendOkAsync("GET", "/v1/nodes"))[0], ofNodes.Where(cells => cells[1] != "no"));
+        AssertFields((await server.SendOkAsync("GET", "/v1/nodes?os=true&resources=true"))[0], ofNodes.Where(cells => cells[1] != "no"));
         AssertFields(await server.SendOkAsync("GET", "/v1/node/pool/gpu"), ManualTable.RowsOf(Page, "| field of a pool | value |"));
     }
 

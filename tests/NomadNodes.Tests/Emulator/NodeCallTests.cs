@@ -119,7 +119,7 @@ public sealed class NodeCallTests : IAsyncLifetime
             new DateTimeOffset(2026, 1, 1, 0, 0, 3, TimeSpan.Zero).ToUnixTimeSeconds(),
             node.GetProperty("StatusUpdatedAt").GetInt64());
         Assert.Equal(
-            """{"Message":"Node heartbeat missed","Subsystem":"Cluster","Details":null,"Timestamp":"2026-01-01T00:00:03Z","CreateIndex":9}""",
+            """{"CreateIndex":9,"Details":null,"Message":"Node heartbeat missed","Subsystem":"Cluster","Timestamp":"2026-01-01T00:00:03Z"}""",
             node.GetProperty("Events")[1].GetRawText());
     }
 

@@ -62,10 +62,10 @@ public sealed class PlacementTests : ServerTest
         {
             ["running", "running", "failed"],
             "running",
-            """{"Queued":0,"Complete":0,"Failed":1,"Running":2,"Starting":0,"Lost":0,"Unknown":0}"""
+            """{"Complete":0,"Failed":1,"Lost":0,"Queued":0,"Running":2,"Starting":0,"Unknown":0}"""
         },
-        { ["complete", "lost"], "dead", """{"Queued":0,"Complete":1,"Failed":0,"Running":0,"Starting":0,"Lost":1,"Unknown":0}""" },
-        { ["", "unknown"], "running", """{"Queued":0,"Complete":0,"Failed":0,"Running":0,"Starting":1,"Lost":0,"Unknown":1}""" },
+        { ["complete", "lost"], "dead", """{"Complete":1,"Failed":0,"Lost":1,"Queued":0,"Running":0,"Starting":0,"Unknown":0}""" },
+        { ["", "unknown"], "running", """{"Complete":0,"Failed":0,"Lost":0,"Queued":0,"Running":0,"Starting":1,"Unknown":1}""" },
     };
 
     [Theory]

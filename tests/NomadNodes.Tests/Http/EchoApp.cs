@@ -33,7 +33,9 @@ internal sealed class EchoApp : IAsyncDisposable
         var log = new ListLogger();
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Logging.SetMinimumLevel(LogLevel.Debug).AddProvider(log);
-        builder.Services.AddNomadHttp().AddSingleton(new ServerSettings()).AddSingleton(UrlSecrets.None).AddSingleton<CurrentMode>();
+        // With this form, the writer sends the bytes of a test unchanged.
+        var settings = new ServerSettings { NomadVersion = "2.0-macos" };
+        builder.Services.AddNomadHttp().AddSingleton(settings).AddSingleton(UrlSecrets.None).AddSingleton<CurrentMode>();
         builder.WebHost.UseKestrelCore();
         builder.Services.Configure<KestrelServerOptions>(
             options => KestrelSetup.Configure(options, IPAddress.Loopback, 0, maxBodySize: 1024));

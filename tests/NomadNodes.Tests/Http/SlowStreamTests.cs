@@ -32,17 +32,17 @@ public sealed class SlowStreamTests : IAsyncLifetime
         for (var i = 0; i < Writes; i++)
         {
             await RegisterAsync();
-            Assert.StartsWith($"{{\"Index\":{8 + i},", await NextAsync(quick), StringComparison.Ordinal);
+            Assert.EndsWith($"\"Index\":{8 + i}}}", await NextAsync(quick), StringComparison.Ordinal);
         }
 
         _realTime.Advance(TimeSpan.FromSeconds(3));
         await RegisterAsync();
-        Assert.StartsWith($"{{\"Index\":{8 + Writes},", await NextAsync(quick), StringComparison.Ordinal);
+        Assert.EndsWith($"\"Index\":{8 + Writes}}}", await NextAsync(quick), StringComparison.Ordinal);
 
         var lines = 0;
         for (; await NextAsync(slow) is { } line; lines++)
         {
-            Assert.StartsWith($"{{\"Index\":{8 + lines},", line, StringComparison.Ordinal);
+            Assert.EndsWith($"\"Index\":{8 + lines}}}", line, StringComparison.Ordinal);
         }
 
         Assert.InRange(lines, 1, Writes - 1);

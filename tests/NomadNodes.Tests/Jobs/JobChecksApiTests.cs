@@ -28,7 +28,7 @@ public sealed class JobChecksApiTests
         var verdict = await server.SendOkAsync("PUT", "/v1/validate/job", body);
 
         Assert.Equal(
-            ["DriverConfigValidated", "ValidationErrors", "Error", "Warnings"],
+            ["DriverConfigValidated", "Error", "ValidationErrors", "Warnings"],
             verdict.EnumerateObject().Select(member => member.Name));
         var reported = verdict.GetProperty("ValidationErrors");
         Assert.Equal(

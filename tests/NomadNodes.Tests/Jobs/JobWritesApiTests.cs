@@ -83,13 +83,13 @@ public sealed class JobWritesApiTests(TestServer server) : IClassFixture<TestSer
         var purged = await server.SendOkAsync("DELETE", "/v1/job/a%2Fb?purge=true");
 
         Assert.Equal(
-            $$"""{"EvalID":"{{Id(registered)}}","EvalCreateIndex":8,"JobModifyIndex":8,"Warnings":"","Index":8,"LastContact":0,"KnownLeader":false,"NextToken":""}""",
+            $$"""{"EvalCreateIndex":8,"EvalID":"{{Id(registered)}}","Index":8,"JobModifyIndex":8,"KnownLeader":false,"LastContact":0,"NextToken":"","Warnings":""}""",
             registered.GetRawText());
         // The scheduler uses other indexes in between.
         var index = stopped.GetProperty("Index").GetInt32();
         Assert.True(index > 8);
         Assert.Equal(
-            $$"""{"EvalID":"{{Id(stopped)}}","EvalCreateIndex":{{index}},"JobModifyIndex":{{index}},"VolumeEvalID":"","VolumeEvalIndex":0,"Index":{{index}},"LastContact":0,"KnownLeader":false,"NextToken":""}""",
+            $$"""{"EvalCreateIndex":{{index}},"EvalID":"{{Id(stopped)}}","Index":{{index}},"JobModifyIndex":{{index}},"KnownLeader":false,"LastContact":0,"NextToken":"","VolumeEvalID":"","VolumeEvalIndex":0}""",
             stopped.GetRawText());
         Assert.True(purged.GetProperty("Index").GetInt32() > index);
     }

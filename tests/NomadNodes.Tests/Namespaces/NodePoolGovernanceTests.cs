@@ -43,7 +43,7 @@ public sealed class NodePoolGovernanceTests : ServerTest
         Assert.Equal("None", plan.GetProperty("Diff").GetProperty("Type").GetString());
         Assert.Equal("", (await Server.SendOkAsync("PUT", "/v1/validate/job", Job(""))).GetProperty("Error").GetString());
         Assert.Equal(
-            """{"Default":"gpu-a","Allowed":[],"Denied":null}""",
+            """{"Allowed":[],"Default":"gpu-a","Denied":null}""",
             (await Server.SendOkAsync("GET", "/v1/namespace/lab")).GetProperty("NodePoolConfiguration").GetRawText());
     }
 

@@ -25,13 +25,13 @@ public sealed class NodeClientsApiTests
         var stats = await server.SendOkAsync("GET", $"/v1/client/stats?node_id={Node}");
 
         Assert.Equal(
-            ["Memory", "CPU", "DiskStats", "AllocDirStats", "DeviceStats", "Uptime", "Timestamp", "CPUTicksConsumed"],
+            ["AllocDirStats", "CPU", "CPUTicksConsumed", "DeviceStats", "DiskStats", "Memory", "Timestamp", "Uptime"],
             stats.EnumerateObject().Select(member => member.Name));
         Assert.Equal(megabytes << 20, stats.GetProperty("Memory").GetProperty("Total").GetInt64());
         Assert.InRange(stats.GetProperty("Memory").GetProperty("Used").GetInt64(), 1, megabytes << 20);
         Assert.InRange(stats.GetProperty("CPU")[0].GetProperty("TotalPercent").GetDouble(), 0.1, 99);
         Assert.Equal(
-            ["CPU", "User", "System", "Idle", "TotalPercent", "TotalTicks"],
+            ["CPU", "Idle", "System", "TotalPercent", "TotalTicks", "User"],
             stats.GetProperty("CPU")[0].EnumerateObject().Select(member => member.Name));
     }
 
@@ -79,7 +79,7 @@ public sealed class NodeClientsApiTests
             """{"Meta": {"rack": null, "a.b": "c", "none": null}}""");
 
         Assert.Equal(
-            """{"Meta":{"a.b":"c","row":"1"},"Dynamic":{"rack":null,"a.b":"c"},"Static":{"rack":"r1","row":"1"}}""",
+            """{"Dynamic":{"a.b":"c","rack":null},"Meta":{"a.b":"c","row":"1"},"Static":{"rack":"r1","row":"1"}}""",
             changed.GetRawText());
         Assert.Equal(
             """{"a.b":"c","row":"1"}""", (await server.SendOkAsync("GET", $"/v1/node/{Node}")).GetProperty("Meta").GetRawText());

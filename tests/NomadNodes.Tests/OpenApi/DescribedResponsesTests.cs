@@ -40,7 +40,7 @@ public sealed class DescribedResponsesTests
 
     [Theory]
     [InlineData("demo", "2.0")]
-    [InlineData("demo", "2.0-linux")]
+    [InlineData("demo", "2.0-macos")]
     [InlineData("empty", "2.0")]
     public async Task Reads_AreDescribed(string seed, string version)
     {

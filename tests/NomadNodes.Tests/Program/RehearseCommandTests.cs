@@ -177,7 +177,7 @@ public sealed class RehearseCommandTests : IDisposable
     {
         var seed = RehearsalSeed.DecidedByChance.Json;
 
-        Assert.Equal(await RehearseAsync(seed, "--NomadVersion=1.11.3"), await RehearseAsync(seed, "--NomadVersion=1.11.3-linux"));
+        Assert.Equal(await RehearseAsync(seed, "--NomadVersion=1.11.3"), await RehearseAsync(seed, "--NomadVersion=1.11.3-macos"));
     }
 
     public void Dispose() => _directory.Dispose();

@@ -24,7 +24,7 @@ public sealed class ExecSampleTests
         var (code, output) = await Command.RunAsync(
             Repository.PathOf("samples", sample),
             [],
-            [.. directory.Program, "exec", "--strict", "--NomadVersion", "2.0-linux", "--", .. command]);
+            [.. directory.Program, "exec", "--strict", "--", .. command]);
 
         Assert.True(code == 0, output);
         Assert.Contains(sign, output, StringComparison.Ordinal);

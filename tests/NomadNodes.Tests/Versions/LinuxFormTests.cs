@@ -7,7 +7,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Versions;
 
-/// <summary>What the suffix <c>-linux</c> of a version changes, and what it leaves alone.</summary>
+/// <summary>How the default JSON differs from that with the suffix <c>-macos</c>.</summary>
 public sealed class LinuxFormTests
 {
     private const string Node = "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941";
@@ -23,7 +23,7 @@ public sealed class LinuxFormTests
     [InlineData("1.11", Node + "/allocations", "")]
     public async Task Read_IsSorted_AndLacksOnlyItsNulls_InEachEncoding(string version, string path, string nulls)
     {
-        await using var server = await StartDemoAsync(version);
+        await using var server = await StartDemoAsync(version + "-macos");
         var expected = SortedJson.Of(JsonNode.Parse(Get(server, path).Text))!;
         foreach (var name in nulls.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
@@ -31,7 +31,7 @@ public sealed class LinuxFormTests
             Assert.All(expected.AsArray(), item => Assert.True(item![name] is null && item.AsObject().Remove(name)));
         }
 
-        SwitchTo(server, version + "-linux");
+        SwitchTo(server, version);
 
         var pretty = path + (path.Contains('?', StringComparison.Ordinal) ? "&pretty" : "?pretty");
         string[] texts =
@@ -56,10 +56,10 @@ public sealed class LinuxFormTests
     [InlineData("2.0", "/v1/node/00000000-0000-0000-0000-000000000000")]
     public async Task Suffix_ChangesNothing(string version, string path)
     {
-        await using var server = await StartDemoAsync(version);
+        await using var server = await StartDemoAsync(version + "-macos");
         var expected = Get(server, path).Text;
 
-        SwitchTo(server, version + "-linux");
+        SwitchTo(server, version);
 
         Assert.Equal(expected, Get(server, path).Text);
     }
@@ -67,7 +67,7 @@ public sealed class LinuxFormTests
     [Fact]
     public async Task Events_AreSorted_AndPluginsLackTheirNulls()
     {
-        await using var server = await ManualCluster.StartAsync("2.0-linux");
+        await using var server = await ManualCluster.StartAsync();
         await server.RegisterAsync(more: """, "CSINodePlugins": {"ebs": {"PluginID": "ebs"}}""");
 
         using var stream = await RawStream.OpenAsync(server.Port, "?topic=Node");
@@ -82,15 +82,16 @@ public sealed class LinuxFormTests
     [Fact]
     public async Task SuppliedResponse_StaysAsTheTestWroteIt()
     {
-        await using var server = await ManualCluster.StartAsync("2.0-linux");
+        await using var server = await ManualCluster.StartAsync();
         await server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/nodes", "Status": 200, "Text": "{\"b\":1,\"a\":2}"}""");
 
         Assert.Equal("""{"b":1,"a":2}""", Get(server, "/v1/nodes").Text);
     }
 
     [Theory]
-    [InlineData("2.0", "2.0-linux", """{"CreateIndex":""")]
-    [InlineData("2.0-linux", "1.9-linux", """{"Name":""")]
+    [InlineData("2.0-macos", "2.0", """{"CreateIndex":""")]
+    [InlineData("2.0-macos", "2.0-linux", """{"CreateIndex":""")]
+    [InlineData("2.0", "1.9", """{"Name":""")]
     public async Task BlockedReader_GetsTheFormOfTheReset(string before, string after, string start)
     {
         await using var server = await ManualCluster.StartAsync(before);
@@ -106,17 +107,17 @@ public sealed class LinuxFormTests
     public async Task Form_BelongsToOneCluster_AndIsPartOfASnapshot()
     {
         await using var server = await TestServer.StartAsync();
-        await server.SendOkAsync("POST", "/_emulator/clusters/linux", """{"NomadVersion": "2.0-linux"}""");
-        Assert.Equal((true, false), (IsSorted("X-Emulator-Cluster: linux"), IsSorted()));
+        await server.SendOkAsync("POST", "/_emulator/clusters/mac", """{"NomadVersion": "2.0-macos"}""");
+        Assert.Equal((false, true), (IsSorted("X-Emulator-Cluster: mac"), IsSorted()));
 
-        await server.SendOkAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.11-linux"}""");
-        await server.SendOkAsync("PUT", "/_emulator/snapshots/linux");
+        await server.SendOkAsync("POST", "/_emulator/reset", """{"NomadVersion": "1.11-macos"}""");
+        await server.SendOkAsync("PUT", "/_emulator/snapshots/mac");
         await server.SendOkAsync("POST", "/_emulator/reset");
-        Assert.False(IsSorted());
-
-        await server.SendOkAsync("POST", "/_emulator/snapshots/linux/restore");
         Assert.True(IsSorted());
-        Assert.Equal("1.11-linux", (await server.SendOkAsync("GET", "/_emulator")).GetProperty("NomadVersion").GetString());
+
+        await server.SendOkAsync("POST", "/_emulator/snapshots/mac/restore");
+        Assert.False(IsSorted());
+        Assert.Equal("1.11-macos", (await server.SendOkAsync("GET", "/_emulator")).GetProperty("NomadVersion").GetString());
 
         bool IsSorted(params string[] headers) =>
             Get(server, "/v1/node/pool/default", headers).Text.StartsWith("""{"CreateIndex":""", StringComparison.Ordinal);
@@ -128,10 +129,10 @@ public sealed class LinuxFormTests
         await using var server = await StartDemoAsync("2.0");
         var expected = await Copies.ExportAsync(server, "--allocations");
 
-        SwitchTo(server, "2.0-linux");
+        SwitchTo(server, "2.0-macos");
         var (seed, summary) = await Copies.ExportAsync(server, "--allocations");
 
-        Assert.Equal(expected.Summary, Regex.Replace(summary, @" Start the server with --NomadVersion \S+-linux\. Pass [^.]+\.", ""));
+        Assert.Equal(expected.Summary, Regex.Replace(summary, @" Start the server with --NomadVersion \S+-macos\. Pass [^.]+\.", ""));
         Assert.Equal(WithoutForm(expected.Seed), WithoutForm(seed));
 
         static string WithoutForm(string seed) => SortedJson.Of(JsonNode.Parse(seed))!.ToJsonString()

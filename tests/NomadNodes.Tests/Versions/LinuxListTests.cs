@@ -63,14 +63,14 @@ public sealed class LinuxListTests : IAsyncLifetime
         await _server.SendOkAsync("POST", "/_emulator/snapshots/before/restore");
         Assert.Equal(before, ReadBothForms(version));
 
-        await _server.SendOkAsync("POST", "/_emulator/reset", $$"""{"NomadVersion": "{{version}}-linux", "Seed": "demo"}""");
+        await _server.SendOkAsync("POST", "/_emulator/reset", $$"""{"NomadVersion": "{{version}}", "Seed": "demo"}""");
         Assert.DoesNotContain("\"n77\"", ReadBothForms(version)[0], StringComparison.Ordinal);
     }
 
-    /// <summary>Returns the bodies in the default form, after it has compared them with the other form.</summary>
+    /// <summary>Returns the bodies in the form of macOS, after it has compared them with the other form.</summary>
     private string[] ReadBothForms(string version) => Array.ConvertAll(Paths, path =>
     {
-        var (linux, plain, again) = (Read(version + "-linux", path), Read(version, path), Read(version + "-linux", path));
+        var (linux, plain, again) = (Read(version, path), Read(version + "-macos", path), Read(version, path));
         var expected = Encoding.UTF8.GetString(LinuxJson.Of(Encoding.UTF8.GetBytes(plain)).Span);
         Assert.Equal(expected, linux);
         Assert.Equal(expected, again);

@@ -13,15 +13,15 @@ public sealed class VersionSettingTests
     private const string ReadTheManual =
         ", and read what later versions change in the manual: docs/compatibility.md#later-versions-of-nomad";
     private const string NotOneOf =
-        "is not one of 1.6, 1.7, 1.9, 1.11, 2.0, or a full version of one of them such as 1.9.7. Each can end with -linux.";
+        "is not one of 1.6, 1.7, 1.9, 1.11, 2.0, or a full version of one of them such as 1.9.7. Each can end with -macos.";
 
     [Theory]
     [InlineData("1.8", NoRecordings + " a neighbour: 1.7 or 1.9.")]
     [InlineData("1.8.0", NoRecordings + " a neighbour: 1.7 or 1.9.")]
     [InlineData("1.10.5", NoRecordings + " a neighbour: 1.9 or 1.11.")]
-    [InlineData("1.10-linux", NoRecordings + " a neighbour: 1.9 or 1.11-linux.")]
+    [InlineData("1.10-macos", NoRecordings + " a neighbour: 1.9 or 1.11-macos.")]
     [InlineData("2.1", NoRecordings + " 2.0" + ReadTheManual)]
-    [InlineData("2.1.1-linux", NoRecordings + " 2.0-linux" + ReadTheManual)]
+    [InlineData("2.1.1-macos", NoRecordings + " 2.0-macos" + ReadTheManual)]
     [InlineData("v3.0.0+ent", NoRecordings + " 2.0" + ReadTheManual)]
     [InlineData("2.0-windows", NotOneOf)]
     [InlineData("-linux", NotOneOf)]
@@ -45,6 +45,8 @@ public sealed class VersionSettingTests
     [InlineData("", "", "2.0.6-dev", "2.0.6", false)]
     [InlineData("2.0.1", null, "2.0.1", "2.0.1", false)]
     [InlineData("2.0-linux", null, "2.0.6-dev", "2.0.6", false)]
+    [InlineData("2.0-macos", null, "2.0.6-dev", "2.0.6", false)]
+    [InlineData("1.11.3-macOS+ent", null, "1.11.3+ent", "1.11.3", false)]
     [InlineData("1.11.3-Linux+ent", null, "1.11.3+ent", "1.11.3", false)]
     [InlineData("1.9.7+ent-linux", null, "1.9.7+ent", "1.9.7", true)]
     [InlineData("1.9", null, "1.9.7", "1.9.7", true)]
@@ -114,7 +116,7 @@ public sealed class VersionSettingTests
     [InlineData("2.0", null, "The cluster runs Nomad 2.0.6-dev.")]
     [InlineData("1.6", null, "The cluster runs Nomad 1.6.3. Start the server with --NomadVersion 1.6.3.")]
     [InlineData("1.9", "1.8.4", "The cluster runs Nomad 1.8.4. The nearest values of --NomadVersion are 1.7 and 1.9.")]
-    [InlineData("1.6", "1.4.0", "The cluster runs Nomad 1.4.0. NomadNodes does not emulate this version.")]
+    [InlineData("2.0", "1.4.0", "The cluster runs Nomad 1.4.0. NomadNodes does not emulate this version.")]
     public async Task Export_SaysWhichVersionItRead(string version, string? label, string expected)
     {
         await using var server = await TestServer.StartAsync(

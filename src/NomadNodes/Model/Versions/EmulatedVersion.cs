@@ -1,18 +1,21 @@
 namespace NomadNodes.Model;
 
 /// <summary>A valid value of the setting NomadVersion.</summary>
-/// <param name="Text">The value, such as <c>1.9</c>, <c>1.9.3</c> or <c>2.0-linux</c>.</param>
+/// <param name="Text">The value, such as <c>1.9</c>, <c>1.9.3</c> or <c>2.0-macos</c>.</param>
 /// <param name="Api">The version for <see cref="VersionRules"/>.</param>
 /// <param name="Label">The full version that the agent reports.</param>
 internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label)
 {
     public const string DefaultText = "2.0";
 
-    public const string LinuxSuffix = "-linux";
+    public const string MacSuffix = "-macos";
+
+    // This suffix names the default form.
+    private const string LinuxSuffix = "-linux";
 
     private const string LaterVersionsPage = "docs/compatibility.md#later-versions-of-nomad";
 
-    public static EmulatedVersion Default { get; } = new(DefaultText, ApiVersion.Default, NomadVersion.Text);
+    public static EmulatedVersion Default { get; } = new(DefaultText, ApiVersion.Default, NomadVersion.Text) { HasLinuxJson = true };
 
     /// <summary>Gets the first two numbers of each supported version, oldest first.</summary>
     public static IEnumerable<string> Names => VersionRules.Columns.Select(static column => NameOf(Recorded(column.Release)));
@@ -36,11 +39,11 @@ internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label
         return Read(number)?.CompareSegments(Recorded(Default.Label)) > 0
             ? $"{unrecorded} Use {DefaultText}{suffix}, and read what later versions change in the manual: {LaterVersionsPage}"
             : $"NomadVersion: '{text}' is not one of {string.Join(", ", Names)}, or a full version of one of them such as 1.9.7. "
-                + $"Each can end with {LinuxSuffix}.";
+                + $"Each can end with {MacSuffix}.";
     }
 
     /// <summary>Appends a suffix to a supported version, unless it has no effect there.</summary>
-    public static string WithSuffix(string text, string suffix) => Parse(text + suffix) is { HasLinuxJson: true } ? text + suffix : text;
+    public static string WithSuffix(string text, string suffix) => Parse(text) is { HasLinuxJson: true } ? text + suffix : text;
 
     /// <summary>Gets the supported versions before and after one that is not supported, or null if it is not between two.</summary>
     public static (string Older, string Newer)? NeighboursOf(string text)
@@ -69,7 +72,7 @@ internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label
             {
                 return new(text, api, version.GivenSegments == 2 ? release : number.TrimStart('v'))
                 {
-                    HasLinuxJson = suffix.Length > 0 && !api.Has(VersionRules.LinuxHasTheJsonOfOtherSystems),
+                    HasLinuxJson = suffix.Length == 0 && !api.Has(VersionRules.LinuxHasTheJsonOfOtherSystems),
                 };
             }
         }
@@ -77,11 +80,11 @@ internal sealed record EmulatedVersion(string Text, ApiVersion Api, string Label
         return null;
     }
 
-    // Any place and letter case count, because 1.11.3-Linux+ent would otherwise pass as a prerelease with the default form.
+    // Any place and letter case count, because 1.11.3-macOS+ent would otherwise pass as a prerelease with the default form.
     private static (string Number, string Suffix) Split(string text)
     {
-        var number = text.Replace(LinuxSuffix, "", StringComparison.OrdinalIgnoreCase);
-        return (number, number == text ? "" : LinuxSuffix);
+        var number = text.Replace(MacSuffix, "", StringComparison.OrdinalIgnoreCase);
+        return (number.Replace(LinuxSuffix, "", StringComparison.OrdinalIgnoreCase), number == text ? "" : MacSuffix);
     }
 
     private static SoftwareVersion? Read(string text) =>

@@ -170,11 +170,13 @@ public sealed class SavedOutputTests : ServerTest
             settings with { Seed = "pools", Seeds = settings.Seeds with { Directory = folder.Path } });
 
         await server.SendOkAsync("GET", "/v1/node/pool/edge");
-        Assert.StartsWith(
-            """{"Name":"gpu","Description":"Fast","Meta":{"owner":"sre","racks":"3"},"SchedulerConfiguration":"""
-                + """{"MemoryOversubscriptionEnabled":true,"SchedulerAlgorithm":"spread"},"NodeIdentityTTL":7200000000000,""",
-            (await server.SendAsync("GET", "/v1/node/pool/gpu")).Text,
-            StringComparison.Ordinal);
+        Assert.Matches(
+            """
+            "Description":"Fast",.*"Meta":{"owner":"sre","racks":"3"},.*"Name":"gpu","NodeIdentityTTL":7200000000000,
+            """ + """
+            "SchedulerConfiguration":{"MemoryOversubscriptionEnabled":true,"SchedulerAlgorithm":"spread"}
+            """,
+            (await server.SendAsync("GET", "/v1/node/pool/gpu")).Text);
     }
 
     [Theory]

@@ -153,7 +153,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         Assert.DoesNotMatch("hush|TaskStates", kept);
         Assert.Equal("""{"team":"a","who":"redacted"}""", (await ReadAsync(child, "Meta")).GetRawText());
         Assert.True((await ReadAsync(child, "Dispatched")).GetBoolean());
-        Assert.Equal("""{"Pending":0,"Running":1,"Dead":0}""", (await ReadAsync("/v1/job/q/summary", "Children")).GetRawText());
+        Assert.Equal("""{"Dead":0,"Pending":0,"Running":1}""", (await ReadAsync("/v1/job/q/summary", "Children")).GetRawText());
     }
 
     [Theory]

@@ -12,16 +12,16 @@ public sealed class RemoteVersionTests
 
     [Theory]
     [InlineData("2.0", "2.0.6", "")]
-    [InlineData("2.0-linux", "2.0.6", $" {Start}2.0.6-linux.")]
+    [InlineData("2.0-macos", "2.0.6", $" {Start}2.0.6-macos.")]
     [InlineData("1.11", "1.11.3", $" {Start}1.11.3.")]
-    [InlineData("1.11-linux", "1.11.3", $" {Start}1.11.3-linux.")]
-    [InlineData("1.9-linux", "1.9.7", $" {Start}1.9.7.")]
+    [InlineData("1.11-macos", "1.11.3", $" {Start}1.11.3-macos.")]
+    [InlineData("1.9-macos", "1.9.7", $" {Start}1.9.7.")]
     [InlineData("1.11", "1.10.5", $" {Nearest}1.9 and 1.11.")]
-    [InlineData("1.11-linux", "1.10.5", $" {Nearest}1.9 and 1.11-linux.")]
-    [InlineData("1.11-linux", "1.9.7", $" {Start}1.9.7.")]
-    [InlineData("1.11-linux", "1.8.4", $" {Nearest}1.7 and 1.9.")]
+    [InlineData("1.11-macos", "1.10.5", $" {Nearest}1.9 and 1.11-macos.")]
+    [InlineData("1.11-macos", "1.9.7", $" {Start}1.9.7.")]
+    [InlineData("1.11-macos", "1.8.4", $" {Nearest}1.7 and 1.9.")]
     [InlineData("2.0", "3.0.0", $" {NotEmulated}")]
-    [InlineData("2.0-linux", "3.0.0", $" {NotEmulated} --NomadVersion 2.0-linux gives only the same form of JSON.")]
+    [InlineData("2.0-macos", "3.0.0", $" {NotEmulated} --NomadVersion 2.0-macos gives only the same form of JSON.")]
     public async Task Advice_HasTheSuffix_IfTheSourceSendsThatForm(string version, string reported, string advice)
     {
         await using var server = await StartAsync(version, reported);
@@ -36,19 +36,19 @@ public sealed class RemoteVersionTests
     [InlineData("1.11.3+ent")]
     public async Task Advice_IsAlsoForARehearsal_AndGivesTheCopyTheForm(string reported)
     {
-        await using var server = await StartAsync("2.0-linux", reported);
+        await using var server = await StartAsync("2.0-macos", reported);
 
         var (_, summary) = await Copies.ExportAsync(server, "--allocations");
 
-        Assert.Contains($"{Start}{reported}-linux. Pass that to nomadnodes rehearse too.", summary, StringComparison.Ordinal);
-        await using var copy = await ManualCluster.StartAsync($"{reported}-linux");
-        Assert.StartsWith("""{"Members":""", (await copy.SendAsync("GET", "/v1/agent/members")).Text, StringComparison.Ordinal);
+        Assert.Contains($"{Start}{reported}-macos. Pass that to nomadnodes rehearse too.", summary, StringComparison.Ordinal);
+        await using var copy = await ManualCluster.StartAsync($"{reported}-macos");
+        Assert.StartsWith("""{"ServerName":""", (await copy.SendAsync("GET", "/v1/agent/members")).Text, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("""{"Members": [{"Tags": {"build": "1.11.3"}}]}""", $"{Start}1.11.3.")]
-    [InlineData("""{"Members": [], "ServerName": "a"}""", $"did not report its version. {Start}2.0-linux.")]
-    [InlineData("""{"ServerName": "a", "Members": []}""", "did not report its version.")]
+    [InlineData("""{"ServerName": "a", "Members": []}""", $"did not report its version. {Start}2.0-macos.")]
+    [InlineData("""{"Members": [], "ServerName": "a"}""", "did not report its version.")]
     [InlineData("[]", "did not report its version.")]
     public async Task IncompleteMembers_GiveOnlyTheAdviceThatTheyShow(string members, string end)
     {

@@ -105,7 +105,7 @@ public sealed partial class ConfigCaseTests : IDisposable
         }
         while (!JsonNode.DeepEquals(expected, shown) && mayChange && DateTime.UtcNow < end);
 
-        Assert.Equal(expected?.ToJsonString(), shown?.ToJsonString());
+        Assert.Equal(Support.SortedJson.Of(expected)?.ToJsonString(), Support.SortedJson.Of(shown)?.ToJsonString());
     }
 
     /// <summary>Whether the node of the agent is still to come: only then may a value change.</summary>
