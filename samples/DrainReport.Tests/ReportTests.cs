@@ -31,8 +31,10 @@ public sealed class ReportTests
     private static async Task<(HttpStatusCode Status, List<string> Names)> ReportAsync(string version, string filterSince)
     {
         await using var nomad = await NomadServer.StartAsync(o => (o.NomadVersion, o.Clock) = (version, ClockMode.Manual));
-        await nomad.Nodes.AddAsync(n => n.Named("web-1"));
+        // The drain of an idle node completes at once, so this node gets a job.
         var node = await nomad.Nodes.AddAsync(n => n.Named("web-2"));
+        await nomad.Jobs.RunAsync("web");
+        await nomad.Nodes.AddAsync(n => n.Named("web-1"));
         await nomad.Nodes.DrainAsync(node.ID);
         await using var factory = new WebApplicationFactory<Program>();
         // In another environment, the test server throws the service's exception in place of responding with 500.

@@ -59,6 +59,8 @@ public sealed class MaintenanceTests(ITestOutputHelper output)
         await using var service = new WebApplicationFactory<Program>().WithNomad(nomad);
         using var client = service.CreateClient();
         var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web");
+        await nomad.Nodes.AddAsync();
         await client.PutAsync(PathOf(node.ID), null);
 
         var wait = StateAsync(client, node.ID, "?wait=true");

@@ -12,7 +12,6 @@ public sealed class KeeperClutterTests
         await using var nomad = await NomadServer.StartAsync(o =>
         {
             o.Clock = ClockMode.Manual;
-            o.Realistic = true;
             // Tasks that stop between two rounds of the service would hide a termination that comes too early.
             o.StopDelay = TimeSpan.FromMinutes(2);
         });

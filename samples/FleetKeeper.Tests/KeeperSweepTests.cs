@@ -13,7 +13,6 @@ public sealed class KeeperSweepTests
     {
         var result = await NomadSweep.RunAsync(UpgradeAsync, o =>
         {
-            o.Server.Realistic = true;
             o.RequireAll = true;
             if (!IsWhole)
             {
@@ -29,7 +28,6 @@ public sealed class KeeperSweepTests
     [FullSuiteFact]
     public Task Upgrade_SurvivesARealTimeout() => NomadSweep.RunAsync(UpgradeAsync, o =>
     {
-        o.Server.Realistic = true;
         o.RequireAll = true;
         o.RealTime = true;
         o.Failures = [SweepFailures.Slow];

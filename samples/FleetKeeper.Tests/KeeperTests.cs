@@ -123,5 +123,5 @@ public sealed class KeeperTests
     }
 
     private static Task<NomadServer> StartNomadAsync() =>
-        NomadServer.StartAsync(o => (o.Clock, o.Realistic, o.SimulationSeed) = (ClockMode.Manual, true, 1));
+        NomadServer.StartAsync(o => (o.Clock, o.SimulationSeed) = (ClockMode.Manual, 1));
 }

@@ -13,7 +13,7 @@ public sealed class ClusterOptions
     /// <summary>Gets or sets whether nodes and clients act automatically.</summary>
     public SimulationMode? Simulation { get; set; }
 
-    /// <summary>Gets or sets whether clients obey min_healthy_time and shutdown_delay of jobs.</summary>
+    /// <inheritdoc cref="NomadServerOptions.UseJobTimes"/>
     public bool? UseJobTimes { get; set; }
 
     /// <inheritdoc cref="NomadServerOptions.Realistic"/>
@@ -23,7 +23,7 @@ public sealed class ClusterOptions
     public Edition? Edition { get; set; }
 
     /// <summary>
-    /// Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c> or <c>2.0-linux</c>.
+    /// Gets or sets the version of Nomad that nodes, node pools and scheduling follow, such as <c>1.9</c> or <c>2.0-macos</c>.
     /// </summary>
     public string? NomadVersion { get; set; }
 

@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests;
@@ -11,7 +12,7 @@ public sealed class RealisticTests
     [Fact]
     public async Task Realistic_IsAnOption_OfTheServerAResetAndACluster()
     {
-        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.Realistic) = (ClockMode.Manual, true));
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         await using var fast = await nomad.Clusters.CreateAsync("fast", o => o.Realistic = false);
         await using var same = await nomad.Clusters.CreateAsync("same");
         Assert.Equal((All, "", All), (await ObserveAsync(nomad), await ObserveAsync(fast), await ObserveAsync(same)));
@@ -23,6 +24,45 @@ public sealed class RealisticTests
         await nomad.State.ResetAsync();
         await fast.State.ResetAsync();
         Assert.Equal((All, ""), (await ObserveAsync(nomad), await ObserveAsync(fast)));
+    }
+
+    [Fact]
+    public async Task ClockAtTheStart_Decides_AndPausingChangesNothing()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        await using var manual = await nomad.Clusters.CreateAsync("manual", o => o.Clock = ClockMode.Manual);
+        await nomad.Clock.SetAsync(ClockMode.Manual);
+
+        Assert.Equal(("", All), (await ObserveAsync(nomad), await ObserveAsync(manual)));
+    }
+
+    [Fact]
+    public async Task ClusterWithARealClock_IsQuick_OnAServerWithAManualOne()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        await using var real = await nomad.Clusters.CreateAsync("real", o => o.Clock = ClockMode.Real);
+        await real.Clock.SetAsync(ClockMode.Manual);
+
+        Assert.Equal("", await ObserveAsync(real));
+    }
+
+    [Fact]
+    public async Task ServerThatFollowsAProvider_IsRealistic()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = new FakeTimeProvider());
+
+        Assert.Equal(All, await ObserveAsync(nomad));
+    }
+
+    [Theory]
+    [InlineData(false, null, "metadata delay, rejoin")]
+    [InlineData(null, false, "job times, metadata delay")]
+    public async Task SingleOption_TurnsItsBehaviourOff(bool? useJobTimes, bool? rejoinAfterPurge, string expected)
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+            (o.Clock, o.UseJobTimes, o.RejoinAfterPurge) = (ClockMode.Manual, useJobTimes, rejoinAfterPurge));
+
+        Assert.Equal(expected, await ObserveAsync(nomad));
     }
 
     [Theory]

@@ -158,6 +158,7 @@ internal sealed class SchemaMaker(OpenApiDocument document)
     /// <summary>The times of a boot are sent as two members.</summary>
     private IEnumerable<(string Name, IOpenApiSchema Schema)> SentMembers(PropertyInfo property) =>
         property.PropertyType == typeof(BootTimes) || property.PropertyType == typeof(IReadOnlyList<BootTimes>)
+            || property.PropertyType == typeof(BootMembers)
             ? BootMembers.Names.Select<string, (string, IOpenApiSchema)>(name => (name, OrNull(Scalar(typeof(string))!)))
             : [(property.Name, SentValue(property))];
 

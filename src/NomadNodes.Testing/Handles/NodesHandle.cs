@@ -178,8 +178,8 @@ public sealed class NodesHandle
     /// test's own trouble, which gets no warning and no hint.
     /// </param>
     /// <param name="joinAfter">
-    /// The time on the cluster's clock for which the machine is off. Without it, the machine is back at once, so a service that does not
-    /// wait for it is not found.
+    /// The time on the cluster's clock for which the machine is off. The default is a minute if <paramref name="byService"/> is true, and
+    /// otherwise zero.
     /// </param>
     /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
     /// <param name="meta">The new static metadata, or null to keep it. It replaces all values that were not set at run time.</param>
@@ -188,7 +188,7 @@ public sealed class NodesHandle
     public Task<NomadAgent> RebootAsync(
         string id,
         bool byService,
-        TimeSpan joinAfter = default,
+        TimeSpan? joinAfter = null,
         TimeSpan readyAfter = default,
         IReadOnlyDictionary<string, string>? meta = null,
         CancellationToken cancellationToken = default) =>
@@ -200,7 +200,10 @@ public sealed class NodesHandle
     /// The attributes that are added or changed when the node joins again, such as <c>kernel.version</c>. The others stay.
     /// </param>
     /// <param name="byService">True in a fake cloud, false for a failure that the test injects, or null if that is not known.</param>
-    /// <param name="joinAfter">The time on the cluster's clock for which the machine is off.</param>
+    /// <param name="joinAfter">
+    /// The time on the cluster's clock for which the machine is off. The default is a minute if <paramref name="byService"/> is true, and
+    /// otherwise zero.
+    /// </param>
     /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
     /// <param name="meta">The new static metadata, or null to keep it.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
@@ -209,7 +212,7 @@ public sealed class NodesHandle
         string id,
         IReadOnlyDictionary<string, string> extraAttributes,
         bool? byService = null,
-        TimeSpan joinAfter = default,
+        TimeSpan? joinAfter = null,
         TimeSpan readyAfter = default,
         IReadOnlyDictionary<string, string>? meta = null,
         CancellationToken cancellationToken = default)
@@ -261,7 +264,19 @@ public sealed class NodesHandle
 
     /// <summary>Cancels the drain of a node. The node stays ineligible.</summary>
     public Task CancelDrainAsync(string id, CancellationToken cancellationToken = default) =>
-        _link.SendAsync(HttpMethod.Put, PathOf(id) + "/drain", new JsonObject { ["DrainSpec"] = null }, cancellationToken);
+        CancelDrainAsync(id, markEligible: false, cancellationToken);
+
+    /// <summary>Cancels the drain of a node, and can make the node eligible in the same write.</summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="markEligible">
+    /// True to make the node eligible, as <c>nomad node drain -disable</c> does. No reader then sees it ineligible without a drain.
+    /// </param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    public Task CancelDrainAsync(string id, bool markEligible, CancellationToken cancellationToken = default)
+    {
+        var request = new JsonObject { ["DrainSpec"] = null, ["MarkEligible"] = markEligible };
+        return _link.SendAsync(HttpMethod.Put, PathOf(id) + "/drain", request, cancellationToken);
+    }
 
     /// <summary>Sets whether the scheduler may place new allocations on the node.</summary>
     public Task SetEligibilityAsync(string id, bool eligible, CancellationToken cancellationToken = default) =>
@@ -341,13 +356,13 @@ public sealed class NodesHandle
     private Task<NomadAgent> SendRebootAsync(
         string id,
         bool? byService,
-        TimeSpan joinAfter,
+        TimeSpan? joinAfter,
         TimeSpan readyAfter,
         IReadOnlyDictionary<string, string>? meta,
         IReadOnlyDictionary<string, string>? extraAttributes,
         CancellationToken cancellationToken)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThan(joinAfter, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfLessThan(joinAfter ?? TimeSpan.Zero, TimeSpan.Zero, nameof(joinAfter));
         ArgumentOutOfRangeException.ThrowIfLessThan(readyAfter, TimeSpan.Zero);
         var request = LinkJson.NodeOf(
             new { JoinAfter = joinAfter, ReadyAfter = readyAfter, Meta = meta, ExtraAttributes = extraAttributes, ByService = byService });

@@ -95,7 +95,7 @@ internal static class NodeDocs
     public static readonly EndpointDoc Drain = new("Start, change or cancel the drain of a node")
     {
         Description = "With a DrainSpec, the drain starts or its settings change. Without one, the drain is cancelled. "
-            + "Every request is a write. The drain of a node without allocations to move completes automatically (Simulation:DrainDelay), "
+            + "Every request is a write. The drain of a node without allocations to move completes at once (Simulation:DrainDelay), "
             + "and the node stays ineligible.",
         Acl = $"{WriteRule}. Except in Nomad 1.7, a node can also drain itself, with its secret as the token.",
         Parameters = [Id],

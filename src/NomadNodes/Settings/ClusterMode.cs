@@ -8,9 +8,10 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
     public EmulatedVersion Version { get; init; } = EmulatedVersion.Default;
 
     /// <summary>Gets the option as it was stated. <see cref="CurrentMode.UseJobTimes"/> has its effect.</summary>
-    public bool UseJobTimes { get; init; }
+    public bool? UseJobTimes { get; init; }
 
-    public bool Realistic { get; init; }
+    /// <summary>Gets the option as it was stated, or null if the clock at the cluster's start decides.</summary>
+    public bool? Realistic { get; init; }
 
     public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled)
     {
@@ -21,7 +22,8 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
 }
 
 /// <summary>The options of a cluster that are in effect: those of its settings, of its last reset, or of a restored snapshot.</summary>
-internal sealed class CurrentMode(ServerSettings settings)
+/// <param name="followsProvider">Whether a test's provider decides the time, which makes the clock a manual one.</param>
+internal sealed class CurrentMode(ServerSettings settings, bool followsProvider = false)
 {
     // Nomad: real clients take 3 to 9 seconds, and mostly 6 to 8.
     private static readonly TimeSpan RealMetaDelay = TimeSpan.FromSeconds(7);
@@ -32,12 +34,18 @@ internal sealed class CurrentMode(ServerSettings settings)
 
     public ApiVersion ApiVersion => Value.Version.Api;
 
-    public bool UseJobTimes => Value.UseJobTimes || Value.Realistic;
+    public bool UseJobTimes => IsOn(Value.UseJobTimes);
 
-    public bool RejoinAfterPurge => settings.Simulation.RejoinAfterPurge || Value.Realistic;
+    public bool RejoinAfterPurge => IsOn(settings.Simulation.RejoinAfterPurge);
 
-    public TimeSpan MetaDelay => settings.Simulation.MetaDelay ?? (Value.Realistic ? RealMetaDelay : TimeSpan.Zero);
+    public TimeSpan MetaDelay => settings.Simulation.MetaDelay ?? (IsRealistic ? RealMetaDelay : TimeSpan.Zero);
 
     /// <summary>Gets the settings of the cluster with the version that its agent reports.</summary>
     public ServerSettings Settings => settings.Reporting(Value.Version);
+
+    // A test can skip the waits of a manual clock. The clock at the start counts, so that pausing a running one changes no behaviour.
+    private bool IsRealistic => Value.Realistic ?? (followsProvider || settings.Clock.Mode is ClockMode.Manual);
+
+    // A test that asks for the realistic mode gets all of it, also from a server whose settings file lists each part as false.
+    private bool IsOn(bool? part) => Value.Realistic is true || (part ?? IsRealistic);
 }

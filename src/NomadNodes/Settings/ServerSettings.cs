@@ -48,7 +48,7 @@ public sealed record ServerSettings
     /// <summary>
     /// Gets the version of Nomad that nodes, node pools and scheduling follow: <c>1.6</c>, <c>1.7</c>, <c>1.9</c>, <c>1.11</c>,
     /// <c>2.0</c> (the default), or a full version of one of them, such as <c>1.9.7</c>. Fields, filters and redirects follow it only for
-    /// nodes and node pools. With the suffix <c>-linux</c>, as in <c>2.0-linux</c>, all JSON has the form of that release for Linux.
+    /// nodes and node pools. All JSON has the form of that release for Linux, or with the suffix <c>-macos</c> for macOS and Windows.
     /// </summary>
     public string NomadVersion { get; init; } = EmulatedVersion.DefaultText;
 
@@ -176,8 +176,8 @@ public sealed record SimulationSettings
 {
     public SimulationMode Mode { get; init; } = SimulationMode.Auto;
 
-    /// <summary>Gets the minimum duration of a drain on a node without allocations to move.</summary>
-    public TimeSpan DrainDelay { get; init; } = TimeSpan.FromMilliseconds(500);
+    /// <summary>Gets the minimum duration of a drain on a node without allocations to move. The default is zero.</summary>
+    public TimeSpan DrainDelay { get; init; }
 
     /// <summary>
     /// Gets the time until an idle scheduler processes an evaluation, so that a client can read a job as it was registered. It uses the
@@ -200,10 +200,10 @@ public sealed record SimulationSettings
     public TimeSpan MaxKillTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// Gets whether clients obey the times in jobs: min_healthy_time and healthy_deadline in place of <see cref="HealthyDelay"/>, and
-    /// shutdown_delay in addition to <see cref="StopDelay"/>. A reset can override this setting.
+    /// Gets whether clients obey the min_healthy_time and healthy_deadline of jobs in place of <see cref="HealthyDelay"/>. With null, they
+    /// do if the cluster is <see cref="Realistic"/>. A reset can override this setting.
     /// </summary>
-    public bool UseJobTimes { get; init; }
+    public bool? UseJobTimes { get; init; }
 
     /// <summary>Gets the time that the tasks of batch jobs run if their config does not contain <c>run_for</c>.</summary>
     public TimeSpan BatchDuration { get; init; } = TimeSpan.FromSeconds(10);
@@ -234,20 +234,24 @@ public sealed record SimulationSettings
     /// </summary>
     public double MaxHeartbeatsPerSecond { get; init; } = 50;
 
-    /// <summary>Gets whether a purged node registers again, unless its agent is silent.</summary>
-    public bool RejoinAfterPurge { get; init; }
+    /// <summary>
+    /// Gets whether a purged node registers again, unless its agent is silent. With null, it does if the cluster is
+    /// <see cref="Realistic"/>.
+    /// </summary>
+    public bool? RejoinAfterPurge { get; init; }
 
     /// <summary>
-    /// Gets the time until the servers have a change of a client's metadata. With null, it is 7 seconds if <see cref="Realistic"/> is
-    /// true, and otherwise zero.
+    /// Gets the time until the servers have a change of a client's metadata. With null, it is 7 seconds if the cluster is
+    /// <see cref="Realistic"/>, and otherwise zero.
     /// </summary>
     public TimeSpan? MetaDelay { get; init; }
 
     /// <summary>
     /// Gets whether <see cref="UseJobTimes"/>, <see cref="RejoinAfterPurge"/> and a <see cref="MetaDelay"/> apply as on a real cluster.
-    /// It turns none of them off. A reset can override this setting.
+    /// With null, a cluster that starts with a manual clock is realistic. True overrides the two switches, and false turns none of them
+    /// off. A reset can override this setting.
     /// </summary>
-    public bool Realistic { get; init; }
+    public bool? Realistic { get; init; }
 
     /// <summary>Gets the time for which a node that is down is kept. Nomad: the setting is node_gc_threshold.</summary>
     public TimeSpan NodeGcThreshold { get; init; } = TimeSpan.FromHours(24);

@@ -37,6 +37,8 @@ internal sealed class SettingsReader(IConfiguration configuration)
     /// <summary>Reads a number, or null if the value is missing or empty.</summary>
     public long? NumberOrNull(string key) => string.IsNullOrEmpty(Value(key)) ? null : Number(key, 0);
 
+    public bool? SwitchOrNull(string key) => string.IsNullOrEmpty(Value(key)) ? null : Switch(key, false);
+
     public TimeSpan? DurationOrNull(string key) => string.IsNullOrEmpty(Value(key)) ? null : Duration(key, TimeSpan.Zero);
 
     public double Fraction(string key, double fallback)

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using NomadNodes.Settings;
+using NomadNodes.Testing.Records;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
@@ -35,6 +36,27 @@ public sealed class BootingNodesTests
         Assert.Equal("ready", (await ready).Status);
     }
 
+    [Theory]
+    [InlineData(true, null, 60)]
+    [InlineData(true, 0, 0)]
+    [InlineData(true, 5, 5)]
+    [InlineData(false, null, 0)]
+    public async Task Reboot_TakesAMinute_IfTheServiceOrdersItWithoutATime(bool byService, int? joinAfter, int seconds)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var nodes = await nomad.Nodes.AddAsync(2);
+        TimeSpan? time = joinAfter is { } given ? TimeSpan.FromSeconds(given) : null;
+        var now = (await nomad.Clock.GetAsync()).Now;
+
+        NomadAgent[] agents =
+        [
+            await nomad.Nodes.RebootAsync(nodes[0].ID, byService, time),
+            await nomad.Nodes.RebootAsync(nodes[1].ID, new Dictionary<string, string> { ["kernel.version"] = "7" }, byService, time),
+        ];
+
+        Assert.All(agents, agent => Assert.Equal(now.AddSeconds(seconds), agent.JoinsAt ?? now));
+    }
+
     [Fact]
     public async Task Reboot_TakesItsTimes_AndKeepsDynamicMetadata()
     {
@@ -42,6 +64,7 @@ public sealed class BootingNodesTests
         var node = await nomad.Nodes.AddAsync(n => n.WithMeta("boot", "1").WithMeta("flag", "reboot"));
         await nomad.Nodes.SetMetaAsync(node.ID, "role", "web");
         await nomad.Nodes.SetMetaAsync(node.ID, "flag", null);
+        await nomad.Clock.AdvanceAsync(Minute);
         Assert.Equal(["boot=1", "role=web"], await MetaAsync());
 
         var agent = await nomad.Nodes.RebootAsync(node.ID, byService: false, Minute, 2 * Minute, new Dictionary<string, string> { ["boot"] = "2" });

@@ -399,7 +399,7 @@ public sealed class ClutterTests
     private static async Task<NomadServer> ArrangeAsync(string version = "2.0", int cpu = 1000, int disk = 100_000)
     {
         var nomad = await NomadServer.StartAsync(o =>
-            (o.Clock, o.Realistic, o.SimulationSeed, o.NomadVersion) = (ClockMode.Manual, true, 1, version));
+            (o.Clock, o.SimulationSeed, o.NomadVersion) = (ClockMode.Manual, 1, version));
         await AddAsync("a");
         await AddAsync("b");
         await nomad.Jobs.RunAsync("web", 4, job => job.InPool("web").WithResources(cpu, 64));

@@ -14,7 +14,9 @@ public sealed class HistoryHandleTests
         var node = await nomad.Nodes.AddAsync(n => n.Named("one").InPool("gpu"));
 
         await client.PostAsJsonAsync($"/v1/node/{node.ID}/drain", new { DrainSpec = new { Deadline = 0 } });
-        var clock = await nomad.Clock.AdvanceAsync(TimeSpan.FromMilliseconds(500));
+        var clock = await nomad.Clock.GetAsync();
+        await nomad.Nodes.SetEligibilityAsync(node.ID, true);
+        await nomad.Jobs.RunAsync("web", build: job => job.InPool("gpu"));
         await nomad.Nodes.DrainAsync(node.ID);
         await nomad.Nodes.DrainAsync(node.ID, TimeSpan.FromHours(2));
         await nomad.Nodes.CancelDrainAsync(node.ID);
@@ -23,12 +25,14 @@ public sealed class HistoryHandleTests
         await nomad.Nodes.ExpireAsync(node.ID);
         await client.PostAsync($"/v1/node/{node.ID}/purge", null);
         await nomad.Pools.AddAsync("gpu");
-        await nomad.Pools.RemoveAsync("gpu");
+        await nomad.Pools.AddAsync("edge");
+        await nomad.Pools.RemoveAsync("edge");
 
         var changes = (await nomad.History.GetAsync()).Changes;
         Assert.Equal(
-            "gpu created, one registered, one drain-started, one ineligible, one drain-completed, one drain-started, one drain-updated, "
-                + "one drain-canceled, one eligible, one updated, one down, one removed, gpu updated, gpu deleted",
+            "gpu created, one registered, one drain-started, one ineligible, one drain-completed, one eligible, one drain-started, "
+                + "one ineligible, one drain-updated, one drain-canceled, one eligible, one updated, one down, one removed, gpu updated, "
+                + "edge created, edge deleted",
             string.Join(", ", changes.Select(change => $"{change.Name} {change.Change}")));
         Assert.Equal(changes.Select(change => change.Index).Order(), changes.Select(change => change.Index));
         Assert.Equal(new HistoryRequest { Method = "PUT", Path = "/_emulator/nodes" }, changes[1].Request);
@@ -54,6 +58,7 @@ public sealed class HistoryHandleTests
     {
         await using var nomad = await StartAsync(capacity: 1);
         var nodes = await nomad.Nodes.AddAsync(3, (n, i) => n.Named($"n{i}").InPool(i == 0 ? "a" : "b").InDatacenter($"dc{i}"));
+        await nomad.Jobs.RunAsync("web", count: 3, job => job.InPool("all"));
 
         foreach (var node in nodes)
         {

@@ -209,7 +209,7 @@ public sealed class NodesHandleTests
     [ClassData(typeof(Servers))]
     public async Task Drain_Ends_ByItself(Reach reach)
     {
-        await using var reached = await Reached.StartAsync(reach, o => o.DrainDelay = TimeSpan.Zero);
+        await using var reached = await Reached.StartAsync(reach);
         var nodes = reached.Nomad.Nodes;
         var node = await nodes.AddAsync();
 
@@ -221,11 +221,29 @@ public sealed class NodesHandleTests
         Assert.Equal("eligible", (await nodes.GetAsync(node.ID)).SchedulingEligibility);
     }
 
+    [Theory]
+    [InlineData(false, "ineligible")]
+    [InlineData(true, "eligible")]
+    public async Task CancelDrain_SetsTheEligibility_InTheSameWrite(bool markEligible, string eligibility)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web");
+        await nomad.Nodes.DrainAsync(node.ID);
+
+        await nomad.Nodes.CancelDrainAsync(node.ID, markEligible);
+
+        var after = await nomad.Nodes.GetAsync(node.ID);
+        var cancel = Assert.Single((await nomad.History.GetAsync()).Changes, change => change.Change == "drain-canceled");
+        Assert.Equal((eligibility, cancel.Index), (after.SchedulingEligibility, after.ModifyIndex));
+    }
+
     [Fact]
     public async Task CancelDrain_EndsIt()
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web");
 
         await nomad.Nodes.DrainAsync(node.ID, TimeSpan.FromMinutes(5), ignoreSystemJobs: true);
         var draining = await nomad.Nodes.GetAsync(node.ID);

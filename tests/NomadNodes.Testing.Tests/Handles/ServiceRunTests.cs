@@ -148,12 +148,13 @@ public sealed class ServiceRunTests
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         using var client = nomad.CreateClient();
         var node = await nomad.Nodes.AddAsync();
+        await nomad.Jobs.RunAsync("web");
         var start = await nomad.Clock.GetAsync();
         await client.PutAsJsonAsync($"/v1/node/{node.ID}/drain", Drain);
 
         await nomad.Clock.RunUntilAsync(async () => !(await nomad.Nodes.GetAsync(node.ID)).Drain);
 
-        Assert.Equal(TimeSpan.FromMilliseconds(500), (await nomad.Clock.GetAsync()).Now - start.Now);
+        Assert.Equal(TimeSpan.FromMilliseconds(1300), (await nomad.Clock.GetAsync()).Now - start.Now);
     }
 
     [Fact]

@@ -74,10 +74,11 @@ internal static class NodeCalls
             var memory = (await http.GetFromJsonAsync<JsonNode>($"/v1/client/stats?node_id={Veteran}"))!["Memory"]!;
             Assert.Equal(0.5, (double)memory["Used"]! / (double)memory["Total"]!, precision: 2);
         }),
-        new("Nodes.TerminateAsync(id, byService)", VeteranAndItsJobs, async (past, _) =>
+        new("Nodes.TerminateAsync(id, byService)", VeteranAndItsJobs, async (past, round) =>
         {
             Assert.True(await past.Nomad.Nodes.TerminateAsync(Veteran, byService: false));
-            Assert.False(await past.Nomad.Nodes.TerminateAsync(Purged, byService: false));
+            // The machine of a purged node could boot and join again, until it is terminated.
+            Assert.Equal(round == 1, await past.Nomad.Nodes.TerminateAsync(Purged, byService: false));
             await AssertGoesDownAsync(past);
         }),
         new("Nodes.RebootAsync(id, byService)", VeteranAndItsJobs, (past, _) =>
@@ -91,6 +92,7 @@ internal static class NodeCalls
         new("Nodes.SetMetaAsync(id, key, value)", ["node web-1"], async (past, _) =>
         {
             await past.Nomad.Nodes.SetMetaAsync(Veteran, "rack", "r1");
+            await past.PassAsync(minutes: 1);
             Assert.Equal("r1", (await past.VeteranAsync()).Meta["rack"]);
         }),
         new("Nodes.RemoveAsync(id)", VeteranAndItsJobs, async (past, round) =>
@@ -113,6 +115,13 @@ internal static class NodeCalls
             Assert.Equal("canceled", node.LastDrain?.Status);
             Assert.Equal("ineligible", node.SchedulingEligibility);
         }),
+        new("Nodes.CancelDrainAsync(id, markEligible)", VeteranAndItsJobs, async (past, _) =>
+        {
+            await past.Nomad.Nodes.DrainAsync(Veteran);
+            await past.Nomad.Nodes.CancelDrainAsync(Veteran, markEligible: true);
+            var node = await past.VeteranAsync();
+            Assert.Equal(("canceled", "eligible"), (node.LastDrain?.Status, node.SchedulingEligibility));
+        }),
         new("Nodes.SetEligibilityAsync(id, eligible)", ["node web-1"], async (past, _) =>
         {
             await past.Nomad.Nodes.SetEligibilityAsync(Veteran, eligible: false);
@@ -122,6 +131,7 @@ internal static class NodeCalls
         {
             var wait = past.Nomad.Nodes.WaitForAsync(Veteran, node => node.Meta.ContainsKey($"key{round}"));
             await past.Nomad.Nodes.SetMetaAsync(Veteran, $"key{round}", "set");
+            await past.PassAsync(minutes: 1);
             Assert.Equal("set", (await wait).Meta[$"key{round}"]);
         }),
         new("Nodes.WaitForRemovalAsync(id)", VeteranAndItsJobs, async (past, round) =>

@@ -131,6 +131,7 @@ public sealed class PastCluster : IAsyncLifetime
         await Nomad.Nodes.ScaleAsync(4, node => node.InPool("spare"));
         foreach (var node in await Nomad.Nodes.ListAsync("""Name == "fleet-00001" or Name == "fleet-00002" """))
         {
+            await TerminateAsync(node.ID);
             await PurgeAsync(node.ID);
         }
     }

@@ -126,14 +126,14 @@ public sealed class ClockProviderTests
         var time = nomad.Clock.Provider;
         using var http = nomad.CreateClient();
         var node = await nomad.Nodes.AddAsync();
-        await nomad.Nodes.DrainAsync(node.ID);
-        var (end, index) = ((await nomad.Clock.GetAsync()).Now.AddMilliseconds(500), (await nomad.Nodes.GetAsync(node.ID)).ModifyIndex);
+        await nomad.Nodes.SetMetaAsync(node.ID, "role", "web");
+        var (end, index) = ((await nomad.Clock.GetAsync()).Now.AddSeconds(7), (await nomad.Nodes.GetAsync(node.ID)).ModifyIndex);
         List<(string, DateTimeOffset)> seen = [];
         await using var timer = time.CreateTimer(_ => seen.Add(("timer", time.GetUtcNow())), null, end - Midnight, TimeSpan.Zero);
         var watcher = WatchAsync();
         await nomad.Requests.WaitForWatchersAsync("/v1/node/*");
 
-        await nomad.Clock.RunForAsync(watcher, TimeSpan.FromSeconds(1));
+        await nomad.Clock.RunForAsync(watcher, TimeSpan.FromSeconds(8));
 
         Assert.Equal([("watcher", end), ("timer", end)], seen);
 

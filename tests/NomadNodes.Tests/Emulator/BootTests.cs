@@ -85,10 +85,12 @@ public sealed class BootTests : IAsyncLifetime
     [InlineData("PUT", Agent + "/terminate", "0s", "")]
     [InlineData("PUT", Agent + "/terminate", "95s", "web down")]
     [InlineData("PUT", Agent + "/terminate", "2m", "web down")]
-    [InlineData("PUT", $"/v1/node/{TestServer.NodeId}/purge", "95s", "")]
+    [InlineData("PUT", $"/v1/node/{TestServer.NodeId}/purge", "95s", "", false)]
     [InlineData("POST", "/_emulator/reset", "0s", "")]
-    public async Task EndedMachine_DoesNotGoOn(string method, string path, string after, string nodes)
+    public async Task EndedMachine_DoesNotGoOn(string method, string path, string after, string nodes, bool isRealistic = true)
     {
+        // A purge ends a machine only if purged nodes do not join again.
+        await _server.SendOkAsync("POST", "/_emulator/reset", isRealistic ? null : """{"Realistic": false}""");
         await _server.RegisterAsync(more: Times);
         await AfterAsync(after);
 

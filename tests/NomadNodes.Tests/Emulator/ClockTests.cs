@@ -86,15 +86,30 @@ public sealed class ClockTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Drain_EndsOnTheClock()
+    public async Task IdleDrain_EndsWithoutAnAdvance()
     {
         await _server.RegisterAsync();
+
         await _server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
 
-        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "499ms"}""");
-        Assert.True((await _server.ReadNodeAsync()).GetProperty("Drain").GetBoolean());
-        await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1ms"}""");
-        Assert.False((await _server.ReadNodeAsync()).GetProperty("Drain").GetBoolean());
+        Assert.Equal("complete", (await _server.ReadNodeAsync()).GetProperty("LastDrain").GetProperty("Status").GetString());
+    }
+
+    [Fact]
+    public async Task DrainDelay_EndsOnTheClock()
+    {
+        await using var server = await TestServer.StartAsync(settings => settings with
+        {
+            Clock = new ClockSettings { Mode = ClockMode.Manual },
+            Simulation = new SimulationSettings { DrainDelay = TimeSpan.FromMilliseconds(500) },
+        });
+        await server.RegisterAsync();
+        await server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": 3600000000000}}""");
+
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "499ms"}""");
+        Assert.True((await server.ReadNodeAsync()).GetProperty("Drain").GetBoolean());
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1ms"}""");
+        Assert.False((await server.ReadNodeAsync()).GetProperty("Drain").GetBoolean());
     }
 
     [Fact]

@@ -129,6 +129,9 @@ public sealed class HeartbeatTests : IAsyncLifetime
     [InlineData("DELETE", "/_emulator/node/" + TestServer.NodeId)]
     public async Task Silence_IsForgotten_IfTheNodeIsRemoved(string method, string path)
     {
+        // If purged nodes join again, the machine and its silence outlast the purge.
+        await _server.SendOkAsync("POST", "/_emulator/reset", """{"Realistic": false}""");
+        await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
         await SilenceAsync(true);
         await _server.SendOkAsync(method, path);
         Assert.Equal(0, _server.App.Cluster.Get<NodeAgentStates>().Count);

@@ -59,6 +59,7 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
         using var own = await _machine.PostAsync("/v1/client/metadata", new StringContent("""{"Meta": {"a": "own"}}"""));
         using var other = await _machine.PostAsync(
             $"/v1/client/metadata?node_id={TestServer.OtherId}", new StringContent("""{"Meta": {"a": "other"}}"""));
+        await ManualCluster.AdvanceAsync(_server, "7s");
 
         Assert.Equal("own", (await _server.ReadNodeAsync()).GetProperty("Meta").GetProperty("a").GetString());
         Assert.Equal("other", (await _server.ReadNodeAsync(TestServer.OtherId)).GetProperty("Meta").GetProperty("a").GetString());

@@ -49,6 +49,7 @@ public sealed class AgentLifeTests : IAsyncLifetime
         var before = (await _server.ReadNodeAsync()).GetProperty("ModifyIndex").GetInt32();
 
         await ApplyAsync("""{"a": "1"}""");
+        await AdvanceAsync("7s");
 
         Assert.True((await _server.ReadNodeAsync()).GetProperty("ModifyIndex").GetInt32() > before);
         Assert.Equal(1, (await _server.SendOkAsync("GET", "/v1/evaluations")).GetArrayLength());

@@ -155,8 +155,9 @@ public sealed class FilledNodeApiTests
         await AdvanceAsync(server, "1m");
 
         await server.SendOkAsync("POST", $"/v1/client/metadata?node_id={TestServer.NodeId}", """{"Meta": {"rack": "r1"}}""");
+        await AdvanceAsync(server, "7s");
 
-        Assert.Equal(before + 60, (await server.ReadNodeAsync()).GetProperty("StatusUpdatedAt").GetInt64());
+        Assert.Equal(before + 67, (await server.ReadNodeAsync()).GetProperty("StatusUpdatedAt").GetInt64());
     }
 
     private static string PortOn(string network, int port) =>

@@ -17,6 +17,7 @@ public sealed class LocalMetadataTests : IDisposable
     {
         var first = await StartAsync("rack=r1", "team=a");
         await first.SendOkAsync("POST", "/v1/client/metadata", """{"Meta": {"rack": "r2", "team": null, "new": "x"}}""");
+        await ManualCluster.AdvanceAsync(first, "7s");
         await first.DisposeAsync();
 
         var second = await StartAsync("rack=r1", "team=a", "later=b");

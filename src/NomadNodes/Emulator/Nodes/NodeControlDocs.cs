@@ -152,7 +152,7 @@ internal static class NodeControlDocs
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
         Details = """
-            * `JoinAfter` and `ReadyAfter` can each be up to 8760h. Their default is 0s.
+            * `JoinAfter` and `ReadyAfter` can each be up to 8760h. Their default is 0s, but `JoinAfter` is 1m if `ByService` is true.
             * The call also starts a machine that is off. If the machine is booting, its boot starts again.
             * If the node is purged or garbage-collected during the reboot, it joins as a new node.
             * `ByService` determines whether turning off a busy machine

@@ -74,9 +74,10 @@ internal static class NodeControlEndpoints
         (await agents.TerminateAsync(node.Key, body.Value.ByService)).ToResult();
 
     private static async Task<ControlResult<NodeAgentResponse>> RebootAsync(
-        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents)
+        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents, MachineOrders orders)
     {
-        var (times, meta, attributes, byService) = body.Value;
+        var (_, meta, attributes, byService) = body.Value;
+        var times = body.Value.Times(orders);
         return (await agents.RebootAsync(node.Key, times, meta, byService, attributes)).ToResult(NodeAgentResponse.Of);
     }
 

@@ -7,20 +7,27 @@ using NomadNodes.Nodes;
 namespace NomadNodes.Emulator;
 
 /// <summary>The body of PUT /_emulator/node/:id/reboot: <c>{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {…}}</c>.</summary>
-/// <param name="Times">The times of the boot. A missing one is zero.</param>
+/// <param name="Boot">The times of the boot that the body has.</param>
 /// <param name="Meta">The new static metadata, or null to keep it.</param>
 /// <param name="ExtraAttributes">The attributes that are added or changed, or null.</param>
 /// <param name="ByService">True if the tested service has ordered the reboot, and false if it is the test's own trouble.</param>
 internal sealed record RebootRequest(
-    BootTimes Times, IReadOnlyDictionary<string, string>? Meta, IReadOnlyDictionary<string, string>? ExtraAttributes, bool? ByService)
+    BootMembers Boot, IReadOnlyDictionary<string, string>? Meta, IReadOnlyDictionary<string, string>? ExtraAttributes, bool? ByService)
     : IControlRequest<RebootRequest>
 {
     public static readonly string[] Members = [.. BootMembers.Names, nameof(Meta), nameof(ExtraAttributes), nameof(ByService)];
 
+    // The node goes down in this time, as that of a real machine does. So a service that does not wait for it is found.
+    private static readonly TimeSpan ServiceReboot = TimeSpan.FromMinutes(1);
+
     public static RebootRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
         body.IsEmpty
-            ? new RebootRequest(BootTimes.None, Meta: null, ExtraAttributes: null, ByService: null)
+            ? new RebootRequest(new BootMembers(JoinAfter: null, ReadyAfter: null), Meta: null, ExtraAttributes: null, ByService: null)
             : CheckedJson.Parse(body, errors, Read);
+
+    /// <summary>Gets the times of the boot. A missing one is zero, except for the JoinAfter of a reboot that the service orders.</summary>
+    public BootTimes Times(MachineOrders orders) =>
+        new(Boot.JoinAfter ?? (orders.ByService(ByService) is true ? ServiceReboot : TimeSpan.Zero), Boot.ReadyAfter ?? TimeSpan.Zero);
 
     private static RebootRequest? Read(JsonElement root, DocumentErrors errors)
     {
@@ -41,8 +48,7 @@ internal sealed record RebootRequest(
         // Both maps have the rules and the errors that they have in a registration.
         var meta = CheckedJson.Read(Only(nameof(Meta), root), ModelJson.Default.Node, "", errors)?.Meta;
         var attributes = DocumentNode.Complete(new Node(), Only(nameof(ExtraAttributes), root), "", errors).Attributes;
-        var times = new BootTimes(boot.JoinAfter ?? TimeSpan.Zero, boot.ReadyAfter ?? TimeSpan.Zero);
-        return new RebootRequest(times, meta, attributes, byService);
+        return new RebootRequest(boot, meta, attributes, byService);
     }
 
     /// <summary>Returns an object with at most this one field.</summary>

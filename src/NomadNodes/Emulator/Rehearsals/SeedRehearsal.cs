@@ -18,7 +18,8 @@ internal sealed class SeedRehearsal(
     /// <summary>
     /// Gets the settings with which the seed must be loaded. Its jobs without allocations then start at once, and always in the same way.
     /// </summary>
-    public static SimulationSettings Loading { get; } = new() { Seed = 0, StartDelay = TimeSpan.Zero, HealthyDelay = TimeSpan.Zero };
+    public static SimulationSettings Loading { get; } =
+        new() { Seed = 0, Realistic = false, StartDelay = TimeSpan.Zero, HealthyDelay = TimeSpan.Zero };
 
     /// <summary>Gets the time at which the last drain of the seed began, or null if it has none.</summary>
     public DateTimeOffset? LastDrainStart => Drains.Max(drain => (DateTimeOffset?)drain.StartedAt.ToDateTimeOffset());

@@ -10,7 +10,7 @@ namespace NomadNodes.Hosting;
 
 /// <summary>Starts and stops the parts of a cluster that act without a request.</summary>
 internal sealed partial class ClusterLifecycle(
-    ServerOptions server,
+    MachineOrders orders,
     ClusterOptions options,
     StateOpener opener,
     StateStore store,
@@ -121,7 +121,7 @@ internal sealed partial class ClusterLifecycle(
         var (state, id) = (store.Current, UuidKey.Of(node.ID));
         if (state.Nodes.Find(id) is { } saved)
         {
-            var end = MachineEnd.Of(saved.Record, agents.Of(id), state, server.MachinesEndByService ? byService ?? true : byService);
+            var end = MachineEnd.Of(saved.Record, agents.Of(id), state, orders.ByService(byService));
             detectors.OnTurningOff(end);
             failed.Notify(history, end, static (observer, seen) => observer.OnTurningOff(seen));
         }

@@ -20,6 +20,7 @@ internal static class ClusterSetup
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
         .AddSingleton(server.Sweep)
+        .AddSingleton(new MachineOrders(server.MachinesEndByService))
         .AddSingleton(new WarningLists(server.Warnings, server.Hints, server.NotImplemented))
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
@@ -77,7 +78,7 @@ internal static class ClusterSetup
         .AddScoped(static cluster => cluster.Settings().AgentFile.Jobs)
         .AddScoped(static cluster => ServerFacts.From(cluster.Settings()))
         .AddScoped(static cluster => ServerCapabilities.From(cluster.Settings(), cluster.Get<CurrentMode>()))
-        .AddScoped<CurrentMode>();
+        .AddScoped(static cluster => new CurrentMode(cluster.Settings(), cluster.Get<ClusterOptions>().Followed is not null));
 
     private static IServiceCollection AddTimeAndIds(this IServiceCollection services, ServerOptions server) => services
         .AddScoped(cluster => new SimulatedClock(cluster.Settings().Clock, server.Time, cluster.Get<ClusterOptions>().Followed))

@@ -140,7 +140,7 @@ internal sealed class ClientsComponent(ClientWriteService writes, NodeAgentState
     private void Plan(SimulationContext context, UuidKey id)
     {
         var alloc = context.Snapshot.Allocs.Find(id)?.Record;
-        if (context.UseJobTimes && alloc is { IsServerTerminal: true } && IsSeenByClient(context, alloc))
+        if (alloc is { IsServerTerminal: true } && IsSeenByClient(context, alloc))
         {
             _stopsSeen.TryAdd(id, Timestamp.FromDateTimeOffset(context.Now));
         }

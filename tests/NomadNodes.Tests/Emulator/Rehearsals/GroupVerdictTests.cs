@@ -104,7 +104,7 @@ public sealed class GroupVerdictTests
         var job = JsonObject.Create(await server.SendOkAsync("GET", "/v1/job/web"))!;
         job["Meta"] = new JsonObject { ["release"] = "2" };
         await server.SendOkAsync("PUT", "/v1/jobs", new JsonObject { ["Job"] = job }.ToJsonString());
-        await AdvanceAsync(server, "1.2s");
+        await AdvanceAsync(server, "10.7s");
 
         Assert.Equal([("web", 0, "more allocations ran than the count of 1")], RowsOf(await RehearseAsync(server)));
     }
@@ -190,10 +190,10 @@ public sealed class GroupVerdictTests
     [InlineData("sysbatch")]
     public async Task EarlierDrain_LosesNothingThatItStopsAnyway(string type)
     {
-        await using var server = await new RehearsalSeed("ab").Job("work", "b", type: type).StartAsync();
+        await using var server = await new RehearsalSeed("ab").Job("work", "b", type: type).Job("other", "b", type: "batch").StartAsync();
         await DrainAsync(server, 'b');
 
-        Assert.Equal([("work", 0, "an earlier drain stops 1")], RowsOf(await RehearseAsync(server)));
+        Assert.Contains(("work", 0, "an earlier drain stops 1"), RowsOf(await RehearseAsync(server)));
     }
 
     [Fact]

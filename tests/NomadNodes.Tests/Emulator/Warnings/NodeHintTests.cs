@@ -103,8 +103,14 @@ public sealed class NodeHintTests() : WarningTest(useJobTimes: true)
         try
         {
             await using var server = await TestServer.StartAsync(
-                settings => TestServer.WithoutSimulation(settings) with { Data = new DataSettings { Directory = directory.FullName } });
-            await server.RegisterAsync();
+                settings => settings with
+                {
+                    Data = new DataSettings { Directory = directory.FullName },
+                    Clock = new ClockSettings { Mode = ClockMode.Manual },
+                    Simulation = new SimulationSettings { BatchDuration = TimeSpan.FromDays(1) },
+                });
+            await ManualCluster.AddNodeAsync(server);
+            await ManualCluster.RunAsync(server, "report", "batch");
             await server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", Drain);
             await server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", "{}");
 

@@ -102,7 +102,7 @@ public sealed class JobTimesTests
     [Theory]
     [InlineData(true, false, "12.3 16.3 13.3 24.3")]
     [InlineData(true, true, "0.3 0.3 0.3 0.3")]
-    [InlineData(false, false, "0.3 0.3 0.3 0.3")]
+    [InlineData(false, false, "12.3 16.3 13.3 24.3")]
     public async Task Stop_WaitsForTheGroup_ThenForLeaderTasksAndSidecars(bool useJobTimes, bool noShutdownDelay, string ends)
     {
         await using var cluster = await LiveCluster.StartAsync(nodes: 1, new() { UseJobTimes = useJobTimes });

@@ -11,7 +11,7 @@ public sealed class SlowStopTests
     [InlineData(false, "3s", 5, 0, 3, 130)]
     [InlineData(false, "1m", 5, 0, 5, 137)]
     [InlineData(false, "1m", 120, 0, 30, 137)]
-    [InlineData(false, "3s", 5, 10, 3, 130)]
+    [InlineData(false, "3s", 5, 10, 13, 130)]
     [InlineData(true, "1m", 5, 10, 15, 137)]
     [InlineData(false, "soon", 5, 0, 0, 130)]
     public async Task Task_EndsAfterKillAfter_OrIsKilledAtItsKillTimeout(

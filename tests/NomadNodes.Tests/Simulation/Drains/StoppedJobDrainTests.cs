@@ -45,7 +45,8 @@ public sealed class StoppedJobDrainTests
     [Fact]
     public async Task Drain_Completes_IfAnAllocationThatArrivedDuringTheDrainIsStopped()
     {
-        await using var cluster = await LiveCluster.StartAsync(nodes: 2);
+        // Only a delay keeps the drain of an empty node open until the allocation arrives.
+        await using var cluster = await LiveCluster.StartAsync(nodes: 2, new() { DrainDelay = TimeSpan.FromSeconds(1) });
         await cluster.RegisterAsync("\"Count\":1", "\"Type\":\"batch\"", "\"Config\":{\"run_for\":\"10h\"}");
         var alloc = Assert.Single(cluster.Live);
         var empty = alloc.NodeID == cluster.FindNode(1)!.ID ? 2 : 1;
