@@ -18,7 +18,7 @@ public sealed class SlowClientTests(SlowClientReplays replays) : IClassFixture<S
     {
         var problems = await replays.ProblemsOfAsync(recording);
 
-        Assert.True(problems.Count == 0, $"Hold the scheduler, as CONTRIBUTING.md describes:\n{string.Join('\n', problems)}");
+        Assert.True(problems.Count == 0, $"Hold the scheduler, as CONTRIBUTING-recipes.md describes:\n{string.Join('\n', problems)}");
     }
 }
 

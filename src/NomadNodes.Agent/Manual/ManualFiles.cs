@@ -10,7 +10,8 @@ internal static class ManualFiles
 
     private const string Prefix = "Manual.";
 
-    private static readonly string[] ProgramPages = ["CONTRIBUTING.md", "docs/README.md"];
+    private static readonly string[] ProgramPages =
+        ["CONTRIBUTING.md", "CONTRIBUTING-recipes.md", "CONTRIBUTING-manual.md", "docs/README.md"];
 
     public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControlEndpoints.Names()
         .Select(name => (PathOf(name), DocumentationControlEndpoints.Read(name)))

@@ -164,7 +164,8 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 
     private static IEnumerable<string> Pages() =>
         Directory.GetFiles(Repository.PathOf("docs"), "*.md").Select(file => $"{Start}docs/{Path.GetFileName(file)}")
-            .Concat([Start + "README.md", Start + "CHANGELOG.md", Start + "CONTRIBUTING.md"]);
+            .Concat([Start + "README.md", Start + "CHANGELOG.md"])
+            .Concat(Directory.GetFiles(Repository.PathOf(), "CONTRIBUTING*.md").Select(file => Start + Path.GetFileName(file)));
 
     private static async Task<HttpResponseMessage> BrowseAsync(HttpClient client, string path)
     {

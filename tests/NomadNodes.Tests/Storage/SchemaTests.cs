@@ -32,7 +32,7 @@ public sealed class SchemaTests : IDisposable
     {
         using var context = new StateContext.DesignTimeFactory().CreateDbContext([]);
 
-        Assert.False(context.Database.HasPendingModelChanges(), "The model has changed. CONTRIBUTING.md says how to add a migration.");
+        Assert.False(context.Database.HasPendingModelChanges(), "The model has changed. Add a migration (CONTRIBUTING-recipes.md).");
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class StoredMembersTests
             AssertNone(released.Select(PathOf).Except(Members.Select(PathOf)), $"Members that version {version} has stored are gone.");
             AssertNone(
                 version == SchemaUpgrade.Version ? Changes(released) : [],
-                $"Version {version} is released. Other members need a higher one: CONTRIBUTING.md says how to add a migration.");
+                $"Version {version} is released. Other members need a higher one: CONTRIBUTING-recipes.md says how to add a migration.");
         }
     }
 
