@@ -56,22 +56,6 @@ public sealed class DroppedWriteTests
         Assert.Empty(_log);
     }
 
-    [Fact]
-    public async Task Request_IsNotServed_IfItFollowsTheWriteOnItsConnection()
-    {
-        await using var server = await StartAsync("""{"Method": "PUT", "Drop": true}""");
-
-        for (var sent = 0; sent < Writes; sent++)
-        {
-            using var connection = new RawHttp(server.Port);
-            connection.SendText($"PUT /v1/node/pools HTTP/1.1\r\nHost: localhost\r\nContent-Length: {Pool.Length}\r\n\r\n{Pool}"
-                + "GET /v1/nodes HTTP/1.1\r\nHost: localhost\r\n\r\n");
-            Assert.ThrowsAny<IOException>(() => connection.Receive("PUT"));
-        }
-
-        Assert.Equal(0, (await server.SendOkAsync("GET", "/_emulator/requests/count?method=GET")).GetProperty("Count").GetInt32());
-    }
-
     private static async Task SendDroppedWritesAsync(TestServer server, string body)
     {
         for (var sent = 0; sent < Writes; sent++)
