@@ -178,7 +178,7 @@ public sealed partial class SweptHostTests
                 var error = new InvalidOperationException("no\nmachine");
                 var keeper = logs.CreateLogger("Keeper");
                 var other = logs.CreateLogger($"Other{pass}");
-                LogPass(keeper, LogLevel.Error, pass, error);
+                LogPass(keeper, LogLevel.Error, 0, error);
                 LogPass(keeper, LogLevel.Information, pass, error);
                 LogPass(other, LogLevel.Warning, pass, error);
             }

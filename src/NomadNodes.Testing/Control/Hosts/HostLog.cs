@@ -24,8 +24,14 @@ internal sealed class HostLog : ILoggerProvider
             .OrderByDescending(entry => entry.Level)
             .ThenByDescending(entry => entry.Count)
             .ToList();
+        // Each statement gets a line before one gets a second, so that a statement with many different texts hides no other.
+        var shown = entries.GroupBy(entry => entry.Statement)
+            .SelectMany(texts => texts.Index())
+            .OrderBy(text => text.Index)
+            .Take(MaxShown)
+            .Select(text => text.Item);
         string[] more = entries.Count > MaxShown ? ["and others"] : [];
-        var lines = entries.Take(MaxShown).Select(entry => entry.Count == 1 ? entry.Text : $"{entry.Count} times: {entry.Text}");
+        var lines = entries.Intersect(shown).Select(entry => entry.Count == 1 ? entry.Text : $"{entry.Count} times: {entry.Text}");
         return entries.Count == 0 ? "" : string.Join($"{Environment.NewLine}  ", ["The service has logged:", .. lines, .. more]);
     }
 
@@ -58,7 +64,8 @@ internal sealed class HostLog : ILoggerProvider
 
     private void Add(LogLevel level, string category, string template, string message, Exception? error)
     {
-        var key = $"{level} {category} {OneLine(template)} {error?.GetType()} {error?.TargetSite}";
+        var statement = $"{level} {category} {OneLine(template)} {error?.GetType()} {error?.TargetSite}";
+        var key = $"{statement}\n{OneLine(message)}\n{OneLine(error?.Message ?? "")}";
         lock (_lock)
         {
             if (_entries.TryGetValue(key, out var known))
@@ -69,15 +76,17 @@ internal sealed class HostLog : ILoggerProvider
 
             if (_entries.Count == MaxKept)
             {
-                _entries.Remove(_entries.MinBy(entry => (entry.Value.Level, entry.Value.Count)).Key);
+                // The statement with the most texts loses its rarest one.
+                var texts = _entries.Values.CountBy(entry => entry.Statement).ToDictionary();
+                _entries.Remove(_entries.MinBy(entry => (-texts[entry.Value.Statement], entry.Value.Level, entry.Value.Count)).Key);
             }
 
             var cause = error is null ? "" : $" ({ExceptionText.TypeAndPlace(error)}: {OneLine(error.Message)})";
-            _entries[key] = new Entry(level, $"{level} of {OneLine(category)}: {OneLine(message)}{cause}", Count: 1);
+            _entries[key] = new Entry(level, statement, $"{level} of {OneLine(category)}: {OneLine(message)}{cause}", Count: 1);
         }
     }
 
-    private sealed record Entry(LogLevel Level, string Text, long Count);
+    private sealed record Entry(LogLevel Level, string Statement, string Text, long Count);
 
     private sealed class Logger(HostLog log, string category) : ILogger
     {
