@@ -28,7 +28,7 @@ public sealed class WrongWorkerTests
 
     [Fact]
     public async Task GivingUpOnTheFirst500IsCaught() => Assert.Matches(
-        "It gave up after the request 3: POST /v1/node/.*/drain: 500",
+        "request 3: POST /v1/node/.*/drain: 500",
         await FailureAsync((client, end) => new GivesUp(client, end), tests => tests.AServerErrorIsRetried()));
 
     private static async Task<string> FailureAsync(Func<HttpClient, Func<string, Task>, Worker> worker, Func<RollingDrainTests, Task> test)

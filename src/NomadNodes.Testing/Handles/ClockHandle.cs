@@ -121,6 +121,9 @@ public sealed class ClockHandle
     /// </param>
     /// <param name="cancellationToken">A token that cancels the call. The clock keeps the time that it has reached.</param>
     /// <exception cref="NomadAssertionException">The task has failed. Its exception is the inner exception.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The task was cancelled, for example by <see cref="HttpClient.Timeout"/>. Its exception is the inner exception.
+    /// </exception>
     /// <exception cref="NomadTimeoutException">The task has not ended after the longest advance, or the service does not wait.</exception>
     public async Task RunAsync(Task service, TimeSpan? atMost = null, TimeSpan? pause = null, CancellationToken cancellationToken = default)
     {
@@ -131,7 +134,14 @@ public sealed class ClockHandle
             service,
             () => SupervisedRun.RunAsync(_link, service, goal, cancellationIsFailure: false, cancellationToken),
             cancellationToken);
-        await service;
+        try
+        {
+            await service;
+        }
+        catch (OperationCanceledException cancellation)
+        {
+            throw await ServiceFailure.ReportCancellationAsync(_link, cancellation, cancellationToken);
+        }
     }
 
     /// <summary>

@@ -55,7 +55,9 @@ public sealed class NomadSweepTests
               GET /v1/nodes#1:errors
             Injected at 00:00:00, at GET /v1/nodes: the response was 500.
               The service has failed: Response status code does not indicate success: 500 (Internal Server Error).
-              It gave up after the request 1: GET /v1/nodes: 500 Internal Server Error
+              The journal has recorded 1 request in all.
+              Reads that got an error:
+                request 1: GET /v1/nodes: 500 Internal Server Error
               The exception is HttpRequestException at PLACE.
               These requests have failed, with Nomad 2.0:
                 at 00:00:00: request 1: GET /v1/nodes: 500 Internal Server Error (fault rule sweep-error)

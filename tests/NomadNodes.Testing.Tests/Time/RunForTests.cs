@@ -35,7 +35,7 @@ public sealed class RunForTests
             : nomad.Clock.RunForAsync(CrashAsync(), TimeSpan.FromDays(1)));
 
         Assert.Same(failure, error.InnerException);
-        Assert.Equal("The service has failed: broken", error.Message);
+        Assert.Equal("The service has failed: broken", error.Message.Split(Environment.NewLine)[0]);
         Assert.Equal(start + Tick, time.GetUtcNow());
 
         async Task CrashAsync()

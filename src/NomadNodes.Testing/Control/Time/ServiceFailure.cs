@@ -1,80 +1,59 @@
 using NomadNodes.Model;
-using NomadNodes.Testing.Handles;
 using NomadNodes.Testing.Records;
 
 namespace NomadNodes.Testing.Control;
 
-/// <summary>Reports a service that has failed, with the requests that may be the cause.</summary>
+/// <summary>Reports a service that has failed, with the last requests that have not succeeded. It does not choose a cause.</summary>
 internal static class ServiceFailure
 {
-    // The real time in which the server notices a closed connection, also on a busy machine.
-    private static readonly TimeSpan TimeToNotice = TimeSpan.FromSeconds(1);
+    public const string Cancelled = "The service was cancelled: ";
 
-    /// <summary>Creates the exception for a service that has failed.</summary>
-    public static async Task<NomadAssertionException> ReportAsync(
-        ServerLink link, Exception failure, CancellationToken cancellationToken) =>
-        new($"The service has failed: {failure.Message}{await DescribeRequestsAsync(link, failure, cancellationToken)}", failure);
+    private const int MaxShown = 5;
 
-    private static async Task<string> DescribeRequestsAsync(ServerLink link, Exception failure, CancellationToken cancellationToken)
+    public static async Task<NomadAssertionException> ReportAsync(ServerLink link, Exception failure, CancellationToken stop) =>
+        new(await AddRequestsAsync(link, $"The service has failed: {failure.Message}", stop), failure);
+
+    /// <summary>Keeps the type and the token of the cancellation, because a test can expect them.</summary>
+    public static async Task<Exception> ReportCancellationAsync(ServerLink link, OperationCanceledException cause, CancellationToken stop)
     {
-        var journal = new RequestsHandle(link);
-        IReadOnlyList<RecordedRequest> requests;
-        try
-        {
-            requests = await journal.ListAsync(null, cancellationToken);
-        }
-        catch (NomadControlException)
-        {
-            // The journal is off. The failure of the service is reported without the request.
-            return "";
-        }
-
-        var failed = requests.LastOrDefault(request => request.Status is 0 or >= 400 && !IsReadThatTheServiceClosed(request));
-        var closed = FindClosedRead(requests, failed);
-        // A service can throw at its timeout before the server has noticed the closed connection.
-        if (closed is null && IsTimeout(failure) && requests.Any(request => request.Status is null))
-        {
-            closed = FindClosedRead(await WaitForClosingAsync(journal, requests, cancellationToken), failed);
-        }
-
-        var closedLine = closed is null ? "" : $"{Environment.NewLine}It stopped waiting for the request {closed}";
-        if (failed is null)
-        {
-            return closedLine;
-        }
-
-        var opening = failed == requests[^1] ? "It gave up after the request" : "The last request that failed was";
-        var effect = failed.Accepted ? WriteEffectText.TookEffect : "";
-        return $"{closedLine}{Environment.NewLine}{opening} {failed}{effect}";
+        var message = await AddRequestsAsync(link, Cancelled + cause.Message, stop);
+        return cause is TaskCanceledException
+            ? new TaskCanceledException(message, cause, cause.CancellationToken)
+            : new OperationCanceledException(message, cause, cause.CancellationToken);
     }
 
-    /// <summary>Waits for one more request to end without a response. Returns all such requests, or none if the wait fails.</summary>
-    private static async Task<IReadOnlyList<RecordedRequest>> WaitForClosingAsync(
-        RequestsHandle journal, IReadOnlyList<RecordedRequest> known, CancellationToken cancellationToken)
+    private static async Task<string> AddRequestsAsync(ServerLink link, string message, CancellationToken stop)
     {
         try
         {
-            var count = known.Count(request => request.Status is 0) + 1;
-            return await journal.WaitForAsync(new RequestFilter { Status = 0 }, count, TimeToNotice, cancellationToken);
+            var (requests, dropped) = await link.GetAsync<Journal>("/_emulator/requests", stop);
+            var (reads, writes) = (requests.Where(IsRead), requests.Where(request => !IsRead(request)));
+            var kept = dropped > 0 ? $", and has kept the last {requests.Count}" : "";
+            return string.Join(Environment.NewLine, [
+                message,
+                $"The journal has recorded {CountText.Of(requests.Count + dropped, "request")} in all{kept}.",
+                .. List("Writes that failed or have no response", [.. writes.Where(write => write.Status is null or 0 or >= 400)]),
+                .. List("Reads that got an error", [.. reads.Where(read => read.Status >= 400)]),
+                .. List("Reads without a response", [.. reads.Where(read => read.Status is null or 0)])]);
         }
-        catch (Exception error) when (error is NomadTimeoutException or NomadControlException)
+        catch (Exception error) when (error is NomadControlException or ObjectDisposedException)
         {
-            // The open requests are not the cause.
-            return [];
+            // The journal is off, or the server has ended.
+            return message;
         }
     }
 
-    // The ends decide which failure is the last, because a blocking query can fail long after later requests have begun.
-    private static RecordedRequest? FindClosedRead(IReadOnlyList<RecordedRequest> requests, RecordedRequest? failed) =>
-        requests.LastOrDefault(request => IsReadThatTheServiceClosed(request) && !HasEndedBefore(request, failed));
+    private static string[] List(string title, RecordedRequest[] requests) => requests is [] ? [] :
+    [
+        requests.Length > MaxShown ? $"{title} (the last {MaxShown} of {requests.Length}):" : $"{title}:",
+        .. requests.TakeLast(MaxShown).Select(request => $"  request {request}{(IsRead(request) ? "" : EffectOf(request))}"),
+    ];
 
-    private static bool HasEndedBefore(RecordedRequest request, RecordedRequest? other) =>
-        request.Time + request.Duration < other?.Time + other?.Duration;
+    private static string EffectOf(RecordedRequest write) =>
+        write.Accepted ? WriteEffectText.TookEffect : ", and it has not taken effect so far";
 
-    // Such a read has timed out, or the service has closed it after another failure. Job statuses can also be watched with POST.
-    private static bool IsReadThatTheServiceClosed(RecordedRequest request) =>
-        request is { Status: 0, Fault: "", Condition: "" } and ({ Method: "GET" } or { Route: "/v1/jobs/statuses" });
+    private static bool IsRead(RecordedRequest request) =>
+        request is { Method: "GET" or "HEAD" } or { Path: "/v1/search" or "/v1/search/fuzzy" or "/v1/jobs/statuses" };
 
-    private static bool IsTimeout(Exception failure) =>
-        failure is OperationCanceledException or TimeoutException || (failure.InnerException is { } cause && IsTimeout(cause));
+    private sealed record Journal(IReadOnlyList<RecordedRequest> Requests, int Dropped);
 }
