@@ -15,14 +15,11 @@ public sealed class RegisterValidationTests(TestServer server) : IClassFixture<T
         { "", ["The body is empty. Send a node, a list of nodes, or {\"Nodes\": […], \"Fill\": true}."] },
         { "7", ["The body is not a JSON object or list."] },
         { "null", ["The body is not a JSON object or list."] },
-        { "{\"ID\"}", ["The body is not valid JSON: A colon is missing after the name (line 1, byte 6)."] },
-        {
-            new string('[', 70),
-            ["The body is not valid JSON: Objects and lists are nested too deeply. The limit is 64 levels (line 1, byte 65)."]
-        },
+        { "{\"ID\"}", ["The body is not valid JSON (line 1, byte 6)."] },
+        { new string('[', 70), ["The body is not valid JSON (line 1, byte 65)."] },
         {
             "{\"\\ud800\": {}}",
-            ["The body is not valid JSON: A string has a \\u escape that is half a surrogate pair. Add the other half (line 1, byte 2)."]
+            ["The body is not valid JSON: A \\u escape is half a surrogate pair, or objects and lists are nested too deeply."]
         },
         { "{\"Name\": \"\\ud800\"}", [$"Name: {Wrong}"] },
         { "{\"Attributes\": {\"\\ud800\": \"\"}}", [$"Attributes: {Wrong}"] },
@@ -143,7 +140,7 @@ public sealed class RegisterValidationTests(TestServer server) : IClassFixture<T
 
         Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Equal(
-            """{"Errors":["The body is not UTF-8: line 1, byte 2 is 0xFF. Save it as UTF-8."]}""",
+            """{"Errors":["The body is not UTF-8 (line 1). Save it as UTF-8."]}""",
             await response.Content.ReadAsStringAsync());
     }
 }

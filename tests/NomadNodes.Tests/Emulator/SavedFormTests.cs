@@ -1,6 +1,9 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using System.Text.RegularExpressions;
+using NomadNodes.Emulator;
+using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
@@ -18,6 +21,7 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
     {
         var forms = new TheoryData<string, string>
         {
+            { "utf-8", Plain },
             { "utf-8", "// my fleet\r\n" + Plain },
             { "utf-8", Plain.Replace("[{", "[/* a , */ {", StringComparison.Ordinal) + "// the end" },
             { "utf-8", Plain.Replace("\"ready\"}]", "\"ready\" , // \"ready\"\n}/**/,\n]", StringComparison.Ordinal) },
@@ -25,7 +29,6 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
         };
         foreach (var encoding in Encodings)
         {
-            forms.Add(encoding, Plain);
             forms.Add(encoding, '\uFEFF' + Plain);
         }
 
@@ -48,6 +51,7 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
 
     [Theory]
     [InlineData("/_emulator/nodes", """[{"Name": "a", /* c */ },]""")]
+    [InlineData("/_emulator/nodes", """[{"JoinAfter": "1s", "Meta": {"a": "1", /* c */ }, "ExtraAttributes": {"a": "1",},},]""")]
     [InlineData("/_emulator/nodes/scale", """{"Count": 1, // one""" + "\n}")]
     [InlineData("/_emulator/faults", """{"Faults": [{"Name": "a", "Status": 500,},],}""")]
     [InlineData("/_emulator/clock", """{"Mode": "Real",}""")]
@@ -64,14 +68,52 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
         await server.SendOkAsync("DELETE", "/_emulator/faults");
     }
 
+    [Fact]
+    public async Task Reboot_MayHaveCommentsAndTrailingCommas()
+    {
+        await server.RegisterAsync("5eed0009-0000-4000-8000-000000000002");
+
+        await server.SendOkAsync(
+            "PUT",
+            "/_emulator/node/5eed0009-0000-4000-8000-000000000002/reboot",
+            """{"Meta": {"a": "1", /* c */ }, "ExtraAttributes": {"b": "2", /* c */ },}""");
+    }
+
     [Theory]
-    [InlineData(
-        new byte[] { 0xFF, 0xFE, (byte)'{' },
-        "The body is UTF-16 and incomplete. Save it as UTF-8, or send it with curl's --data-binary instead of -d.")]
-    [InlineData(
-        new byte[] { (byte)'{', (byte)'\n', (byte)'"', 0xEB, (byte)'"' },
-        "The body is not UTF-8: line 2, byte 2 is 0xEB. Save it as UTF-8.")]
-    public async Task Encoding_ThatIsNotKnown_IsNamed(byte[] body, string error)
+    [InlineData("demo.json")]
+    [InlineData(null)]
+    public async Task CommentsAndTrailingCommas_InEachObjectAndList_ChangeNothing(string? file)
+    {
+        const string Several = """
+            {"Name": "a", "Status": "ready", "Meta": {"rack": "<7>"}, "ExtraAttributes": {"a": "1"}}
+            {"Job": {"ID": "web", "Evaluate": false, "TaskGroups": [{"Name": "g", "Services": [{"Name": "s", "Tags": 7}],
+             "Tasks": [{"Name": "t", "Driver": "docker", "KillTimeout": "7s", "Config": {"args": ["a"], "labels": {"b": 1.5}}}]}]}}
+            """;
+        var plain = file is null ? Several : await File.ReadAllTextAsync(Repository.PathOf("src", "NomadNodes", "Seeds", file));
+        // The first alternative passes over strings and empty collections.
+        var decorated = Regex.Replace(
+            plain, """("(\\.|[^"\\])*"|[{\[]\s*[}\]])|[}\]]""", end => end.Groups[1].Success ? end.Value : ", // c\n" + end.Value);
+
+        Assert.Contains("// c", decorated, StringComparison.Ordinal);
+        Assert.Equal(Read(plain), Read(decorated));
+
+        static string Read(string text)
+        {
+            DocumentErrors errors = [];
+            var seed = StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), errors);
+            Assert.Empty(errors);
+            return JsonSerializer.Serialize(seed!, ModelJson.Default.StateDocument) + string.Concat(errors.Warnings);
+        }
+    }
+
+    [Theory]
+    [InlineData(new byte[] { }, "The body " + DocumentText.Empty)]
+    [InlineData(new byte[] { 0xFF, 0xFE }, "The body " + DocumentText.Empty)]
+    [InlineData(new byte[] { 0xEF, 0xBB, 0xBF, (byte)'\r', (byte)'\n' }, "The body " + DocumentText.Empty)]
+    [InlineData(new byte[] { (byte)'{', 0, (byte)'}', 0 }, "The body is not valid JSON (line 1, byte 2).")]
+    [InlineData(new byte[] { (byte)'{', (byte)'\n', (byte)'"', 0xEB, (byte)'"' }, "The body is not UTF-8 (line 2). Save it as UTF-8.")]
+    [InlineData(new byte[] { 0xEF, 0xBB, 0xBF, (byte)'\n', (byte)'\n', 0xEB }, "The body is not UTF-8 (line 3). Save it as UTF-8.")]
+    public async Task Body_WithoutText_IsAnError(byte[] body, string error)
     {
         var (status, response) = await PutAsync("/_emulator/state", body);
 
@@ -82,9 +124,9 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
     }
 
     [Theory]
-    [InlineData("""{"Nodes": [,]}""", "A value is missing")]
-    [InlineData("""{"Nodes": [{},,]}""", "A value is missing")]
-    [InlineData("""// a comment {"Nodes": []}""", "-d removes the line ends")]
+    [InlineData("""{"Nodes": [,]}""", "(line 1, byte 12)")]
+    [InlineData("""{"Nodes": [{},,]}""", "(line 1, byte 15)")]
+    [InlineData("""// a comment {"Nodes": []}""", "has only comments")]
     public async Task OtherMistakes_AreErrors(string body, string error)
     {
         var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", body);

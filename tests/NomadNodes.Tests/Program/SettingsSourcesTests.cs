@@ -147,8 +147,8 @@ public sealed class SettingsSourcesTests : IDisposable
     }
 
     [Theory]
-    [InlineData("{\n  \"Seed\": demo\n}", "or true, false or null in lower case (line 2, byte 11).")]
-    [InlineData("{\"Seed\": \"\\ud800\"}", "Add the other half (line 1, byte 10).")]
+    [InlineData("{\n  \"Seed\": demo\n}", "is not valid JSON (line 2, byte 11).")]
+    [InlineData("{\"Seed\": \"\\ud800\"}", "is not valid JSON.")]
     [InlineData("", "appsettings.json: The file is empty. If it is the output of a command, check that the command succeeded.")]
     public void File_IsAnError_ThatSaysWhere_IfItIsNoJson(string text, string end)
     {

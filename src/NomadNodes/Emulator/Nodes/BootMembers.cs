@@ -44,7 +44,7 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
             }
         }
 
-        return JsonElement.Parse(buffer.WrittenSpan);
+        return JsonElement.Parse(buffer.WrittenSpan, CheckedJson.Tolerant);
     }
 
     /// <summary>Returns the times of a node with these members, or null if it does not boot.</summary>

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
@@ -30,7 +31,12 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
             return null;
         }
 
-        var request = ReadIfFlawless(body) ?? CheckedJson.Parse(body, errors, Read, join: SeedParts.Join);
+        if (DocumentText.Decode(body, errors) is not { } text)
+        {
+            return null;
+        }
+
+        var request = ReadIfFlawless(text) ?? CheckedJson.Parse(text, errors, Read, join: SeedParts.Join);
         if (request is not null)
         {
             errors.AddRange(NodeValidation.ValidateSent(request.Nodes, request.IsAlone));
@@ -40,8 +46,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
     }
 
     // Most of the time for a long list would be spent on its JsonDocument, which only errors, warnings and rare fields need.
-    private static NodesRequest? ReadIfFlawless(ReadOnlyMemory<byte> body) =>
-        DocumentText.TryDecode(body, out var text, out _) ? StoredReader.ReadStrictly(text.Span, ReadListOrWrapped) : null;
+    private static NodesRequest? ReadIfFlawless(string text) => StoredReader.ReadStrictly(Encoding.UTF8.GetBytes(text), ReadListOrWrapped);
 
     private static NodesRequest? ReadListOrWrapped(ref StoredReader reader)
     {

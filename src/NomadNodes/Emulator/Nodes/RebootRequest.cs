@@ -53,6 +53,7 @@ internal sealed record RebootRequest(
 
     /// <summary>Returns an object with at most this one field.</summary>
     private static JsonElement Only(string name, JsonElement root) => CheckedJson.FindMember(root, name) is { } value
-        ? JsonElement.Parse([.. Encoding.UTF8.GetBytes($"{{\"{name}\":"), .. JsonMarshal.GetRawUtf8Value(value), .. "}"u8])
+        ? JsonElement.Parse(
+            [.. Encoding.UTF8.GetBytes($"{{\"{name}\":"), .. JsonMarshal.GetRawUtf8Value(value), .. "}"u8], CheckedJson.Tolerant)
         : JsonElement.Parse("{}");
 }

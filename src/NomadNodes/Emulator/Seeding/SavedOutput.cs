@@ -59,7 +59,7 @@ internal static class SavedOutput
             writer.WriteEndObject();
         }
 
-        return JsonDocument.Parse(buffer.WrittenMemory);
+        return JsonDocument.Parse(buffer.WrittenMemory, CheckedJson.Tolerant);
     }
 
     /// <summary>Returns the error for an object that has a name, and is neither recognized nor a seed. Otherwise returns null.</summary>

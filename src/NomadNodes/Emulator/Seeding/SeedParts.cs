@@ -38,7 +38,7 @@ internal static class SeedParts
             writer.WriteEndObject();
         }
 
-        return JsonDocument.Parse(buffer.WrittenMemory);
+        return JsonDocument.Parse(buffer.WrittenMemory, CheckedJson.Tolerant);
     }
 
     /// <returns>The error, or null.</returns>
@@ -59,7 +59,8 @@ internal static class SeedParts
             var (name, value) = (CheckedJson.NameOf(member), member.Value);
             if (name.Equals(SeedJobs.Job, StringComparison.OrdinalIgnoreCase))
             {
-                (name, value) = (nameof(StateDocument.Jobs), JsonElement.Parse([(byte)'[', .. Raw(value), (byte)']']));
+                name = nameof(StateDocument.Jobs);
+                value = JsonElement.Parse([(byte)'[', .. Raw(value), (byte)']'], CheckedJson.Tolerant);
             }
 
             if (members.TryAdd(name, [value]))

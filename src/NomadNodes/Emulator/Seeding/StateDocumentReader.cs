@@ -29,18 +29,17 @@ internal static class StateDocumentReader
     ];
 
     /// <summary>Reads a document.</summary>
-    /// <param name="json">The bytes of the document.</param>
+    /// <param name="bytes">The document as it was saved.</param>
     /// <param name="errors">Receives the validation errors.</param>
     /// <param name="source">The name of the document in error messages.</param>
     /// <returns>The document, or null if there are errors.</returns>
-    public static StateDocument? Read(ReadOnlyMemory<byte> json, DocumentErrors errors, string source = DocumentSource.Body)
+    public static StateDocument? Read(ReadOnlyMemory<byte> bytes, DocumentErrors errors, string source = DocumentSource.Body)
     {
-        if (DocumentText.TryDecode(json, out var text, out _) && OtherFormat.IsNodePool(text.Span))
-        {
-            return PoolFile.ToSeed(text.Span, source, errors) is { } seed ? Read(seed, errors, source) : null;
-        }
-
-        if (CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, found, source), source, SeedParts.Join) is not { } document)
+        var text = DocumentText.Decode(bytes, errors, source);
+        var json = text is not null && PoolFile.IsPoolFile(text) ? PoolFile.ToSeed(text, source, errors) : text;
+        if (json is null
+            || CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, found, source), source, SeedParts.Join)
+                is not { } document)
         {
             return null;
         }

@@ -12,6 +12,8 @@ namespace NomadNodes.Model;
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNameCaseInsensitive = true,
+    ReadCommentHandling = JsonCommentHandling.Skip,
+    AllowTrailingCommas = true,
     Converters = [typeof(TimestampConverter), typeof(TextMapConverter), typeof(FiniteConverter)])]
 [JsonSerializable(typeof(Node))]
 [JsonSerializable(typeof(NodePool))]

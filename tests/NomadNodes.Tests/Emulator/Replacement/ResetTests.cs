@@ -77,10 +77,8 @@ public sealed class ResetTests : ServerTest
     [InlineData("""{"Sead": "empty"}""", "Sead: is not a known field. Did you mean Seed?")]
     [InlineData("""["empty"]""", "The body is not a JSON object.")]
     [InlineData("null", "The body is not a JSON object.")]
-    [InlineData("{\"Seed\": }", "The body is not valid JSON: A value is missing (line 1, byte 10).")]
-    [InlineData(
-        "{\"Seed\": \"empty\"} {}",
-        "The body is not valid JSON: A second document follows the first one. Only one is allowed here (line 1, byte 19).")]
+    [InlineData("{\"Seed\": }", "The body is not valid JSON (line 1, byte 10).")]
+    [InlineData("{\"Seed\": \"empty\"} {}", "The body is not valid JSON (line 1, byte 19).")]
     public async Task Reset_IsRejected_IfTheBodyDoesNotFit(string body, string error)
     {
         await Server.RegisterAsync();

@@ -194,10 +194,7 @@ public sealed class StateValidationTests(TestServer server) : IClassFixture<Test
     {
         { "[1]", [NoSeed] },
         { "null", [NoSeed] },
-        {
-            "{\"Nodes\": [",
-            ["The body is not valid JSON: It ends before the closing ]. Check that it is complete (line 1, byte 12)."]
-        },
+        { "{\"Nodes\": [", ["The body is not valid JSON (line 1, byte 12)."] },
         {
             """{"Identity": {}, "TableIndexes": {}}""",
             [

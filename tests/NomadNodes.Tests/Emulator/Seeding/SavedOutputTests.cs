@@ -190,18 +190,13 @@ public sealed class SavedOutputTests : ServerTest
     [InlineData("""[{"Name": "gpu"}]""", "The body is neither a seed nor a list of nodes or of node pools.")]
     [InlineData("""[{"ID": "web", "Name": "web", "Type": "service"}]""", "The body is neither a seed nor a list")]
     [InlineData("""[{"Name": "a", "Status": "ready"}, {"Name": "b", "Description": ""}]""", "The body is neither a seed nor a list")]
-    [InlineData("# Ours.\nNodes:\n  - Name: hush\n", "The body is YAML, not JSON.")]
-    [InlineData("---\n- Name: hush\n", "The body is YAML, not JSON.")]
-    [InlineData("variable \"hush\" {}\njob \"web\" {\n}\n", "The body is a job in HCL, not JSON. Convert it with: nomad job run")]
-    [InlineData("name = \"hush\"\n", "The body is HCL, not JSON.")]
-    [InlineData("ID        Node Pool  DC\nhush      default    dc1\n", "The body is a table, not JSON. Run the nomad command with -json.")]
-    [InlineData("HTTP/1.1 200 OK\r\n\r\n[]", "The body begins with the headers of a response.")]
+    [InlineData("// Ours.\nNodes:\n  - Name: hush\n", "The body is not valid JSON (line 2, byte 1).")]
+    [InlineData("variable \"hush\" {}\njob \"web\" {\n}\n", "The body is not valid JSON (line 1, byte 1).")]
     [InlineData("""{"Nodes": []} {"Name": "hush"}""", "Document 2 of 2: is neither a seed nor the saved output")]
     [InlineData("""{"Index": 9} {"Nodes": []}""", "Document 1 of 2: is an exported state")]
     [InlineData("""{"Fill": true} {"fill": false}""", "Document 2 of 2: fill has another value in an earlier document.")]
-    [InlineData("""{"Nodes": []}{"Nodes": []}Permission denied""", "The body is not valid JSON: The error message 'Permission denied'")]
-    [InlineData("<html>hush</html>", "The body is XML or HTML, not JSON.")]
-    [InlineData("{\"Fill\": nope,\n\"Nodes\": \"hush\"}", "The body is not valid JSON: A value is not valid.")]
+    [InlineData("""{"Nodes": []}{"Nodes": []}Permission denied""", "The body is not valid JSON (line 1, byte 27).")]
+    [InlineData("{\"Fill\": nope,\n\"Nodes\": \"hush\"}", "The body is not valid JSON (line 1, byte 11).")]
     public async Task OtherDocuments_GetOneLine_WithoutTheirContent(string body, string start)
     {
         var error = Assert.Single(await ErrorsAsync("state", body));

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -9,39 +10,53 @@ internal static class CheckedJson
     // If there are more, the document probably has another type, and the user needs only some of them.
     private const int MaxUnknownMembers = 20;
 
+    /// <summary>Gets the options for parsing a part of a document again, which still has its comments and trailing commas.</summary>
+    public static JsonDocumentOptions Tolerant => new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+
+    /// <summary>Decodes and parses the body of a request, and passes its root to <paramref name="read"/>.</summary>
+    /// <returns>The result, or null if there are errors.</returns>
+    public static T? Parse<T>(ReadOnlyMemory<byte> body, DocumentErrors errors, Func<JsonElement, DocumentErrors, T?> read)
+        where T : class => DocumentText.Decode(body, errors) is { } text ? Parse(text, errors, read) : null;
+
     /// <summary>Parses a document and passes its root to <paramref name="read"/>, which adds its validation errors to the list.</summary>
-    /// <param name="json">The bytes of the document, as it was saved (<see cref="DocumentText"/>).</param>
+    /// <param name="text">The text of the document (<see cref="DocumentText"/>).</param>
     /// <param name="errors">Gets the validation errors.</param>
     /// <param name="read">Reads the root.</param>
     /// <param name="source">The name of the document in error messages.</param>
     /// <param name="join">Makes one document of several that follow each other. Without it, they are an error.</param>
     /// <returns>The result, or null if there are errors.</returns>
     public static T? Parse<T>(
-        ReadOnlyMemory<byte> json,
+        string text,
         DocumentErrors errors,
         Func<JsonElement, DocumentErrors, T?> read,
         string source = DocumentSource.Body,
         Func<IReadOnlyList<JsonElement>, DocumentErrors, JsonDocument?>? join = null)
         where T : class
     {
-        if (!DocumentText.TryDecode(json, out var text, out var error))
+        if (ParseRoots(text, allowsSeveral: join is not null, errors, source) is not { } roots)
         {
-            errors.Add($"{source} {error}");
             return null;
         }
 
         try
         {
-            using var document = ParseTolerantly(text, errors, join);
-            var value = document is null ? null : read(document.RootElement, errors);
+            using var joined = roots.Count > 1 ? join?.Invoke(roots, errors) : null;
+            var value = roots.Count > 1 && joined is null ? null : read(joined?.RootElement ?? roots[0], errors);
             return errors.Count == 0 ? value : null;
         }
         catch (JsonException)
         {
-            errors.Add($"{source} {JsonSyntax.Describe(text.Span, allowsSeveral: join is not null)}");
+            // The parser does not check escapes, and a document can become too deep when it is made a part of a seed.
+            errors.Add($"{source} is not valid JSON: A \\u escape is half a surrogate pair, or objects and lists are nested too deeply.");
             return null;
         }
     }
+
+    /// <summary>Returns the message for a syntax error, which follows the name of the document.</summary>
+    /// <remarks>It has only the position, because the parser's message quotes content that can be secret.</remarks>
+    public static string Describe(Exception error) => error is JsonException { LineNumber: { } line, BytePositionInLine: { } at }
+        ? $"is not valid JSON (line {line + 1}, byte {at + 1})."
+        : "is not valid JSON.";
 
     /// <summary>Reads a value.</summary>
     /// <param name="element">The JSON element.</param>
@@ -71,13 +86,15 @@ internal static class CheckedJson
         JsonElement element, JsonTypeInfo<T> type, string place, List<string> errors, string source = DocumentSource.Body)
         where T : class
     {
+        string? path;
         try
         {
             return element.Deserialize(type);
         }
-        catch (JsonException)
+        catch (JsonException error)
         {
             // Most documents need no conversion, which takes longer than reading them.
+            path = error.Path;
         }
 
         try
@@ -86,8 +103,10 @@ internal static class CheckedJson
         }
         catch (JsonException error)
         {
-            var advice = WantedType.Advice(type, error.Path, element);
-            errors.Add($"{Named(Join(place, error.Path), source)}: has the wrong type or is out of range.{advice}");
+            // An error of the conversion has no path.
+            path = error.Path ?? path;
+            var advice = WantedType.Advice(type, path, element);
+            errors.Add($"{Named(Join(place, path), source)}: has the wrong type or is out of range.{advice}");
             return null;
         }
     }
@@ -168,31 +187,33 @@ internal static class CheckedJson
         return place.Length == 0 ? rest.TrimStart('.') : place + rest;
     }
 
-    // Extras are removed before the parser sees them, and not skipped by it: parts of the document are read again, by others.
-    private static JsonDocument? ParseTolerantly(
-        ReadOnlyMemory<byte> text, DocumentErrors errors, Func<IReadOnlyList<JsonElement>, DocumentErrors, JsonDocument?>? join)
+    /// <returns>At least one root, or null after an error.</returns>
+    private static List<JsonElement>? ParseRoots(string text, bool allowsSeveral, List<string> errors, string source)
     {
+        List<JsonElement> roots = [];
+        var reader = new Utf8JsonReader(
+            Encoding.UTF8.GetBytes(text),
+            new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, AllowMultipleValues = allowsSeveral });
         try
         {
-            return JsonDocument.Parse(text);
+            while (reader.Read())
+            {
+                roots.Add(JsonElement.ParseValue(ref reader));
+            }
         }
-        catch (JsonException)
+        catch (JsonException error)
         {
-            var plain = DocumentText.RemoveExtras(text.Span) is { } changed ? changed : text;
-            return join is not null && Split(plain.Span) is { Count: > 1 } documents ? join(documents, errors) : JsonDocument.Parse(plain);
-        }
-    }
-
-    private static List<JsonElement> Split(ReadOnlySpan<byte> text)
-    {
-        var documents = new List<JsonElement>();
-        var reader = new Utf8JsonReader(text, new JsonReaderOptions { AllowMultipleValues = true });
-        while (reader.Read())
-        {
-            documents.Add(JsonElement.ParseValue(ref reader));
+            errors.Add($"{source} {Describe(error)}");
+            return null;
         }
 
-        return documents;
+        if (roots.Count == 0)
+        {
+            errors.Add($"{source} has only comments.");
+            return null;
+        }
+
+        return roots;
     }
 
     private static string Advice(string name, IReadOnlyCollection<string> members)

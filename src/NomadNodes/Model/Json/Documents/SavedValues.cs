@@ -13,7 +13,10 @@ internal static class SavedValues
 {
     private const string Duration = "time.Duration";
 
-    /// <summary>Copies a document. Values that cannot be converted do not change, so that the serializer reports them.</summary>
+    /// <summary>
+    /// Copies a value as plain JSON, without comments and trailing commas. Values that cannot be converted do not change, so that the
+    /// serializer reports them.
+    /// </summary>
     public static ReadOnlySpan<byte> Convert(JsonElement element, JsonTypeInfo type)
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -37,22 +40,22 @@ internal static class SavedValues
 
     private static void Write(Utf8JsonWriter writer, JsonElement element, JsonTypeInfo? type)
     {
-        switch (type?.Kind, element.ValueKind)
+        switch (element.ValueKind)
         {
-            case (JsonTypeInfoKind.Object or JsonTypeInfoKind.Dictionary, JsonValueKind.Object):
+            case JsonValueKind.Object:
                 writer.WriteStartObject();
                 foreach (var member in element.EnumerateObject())
                 {
-                    WriteMember(writer, CheckedJson.NameOf(member), member.Value, type!);
+                    WriteMember(writer, CheckedJson.NameOf(member), member.Value, type);
                 }
 
                 writer.WriteEndObject();
                 break;
-            case (JsonTypeInfoKind.Enumerable, JsonValueKind.Array):
+            case JsonValueKind.Array:
                 writer.WriteStartArray();
                 foreach (var item in element.EnumerateArray())
                 {
-                    Write(writer, item, type!.Options.GetTypeInfo(type.ElementType!));
+                    Write(writer, item, type?.ElementType is { } itemType ? type.Options.GetTypeInfo(itemType) : null);
                 }
 
                 writer.WriteEndArray();
@@ -63,9 +66,9 @@ internal static class SavedValues
         }
     }
 
-    private static void WriteMember(Utf8JsonWriter writer, string name, JsonElement value, JsonTypeInfo owner)
+    private static void WriteMember(Utf8JsonWriter writer, string name, JsonElement value, JsonTypeInfo? owner)
     {
-        var member = FindMember(owner, name);
+        var member = owner is null ? null : FindMember(owner, name);
         if (value.ValueKind == JsonValueKind.Null && member is { PropertyType.IsValueType: true })
         {
             return;
@@ -78,7 +81,7 @@ internal static class SavedValues
         }
         else
         {
-            Write(writer, value, (member?.PropertyType ?? owner.ElementType) is { } type ? owner.Options.GetTypeInfo(type) : null);
+            Write(writer, value, (member?.PropertyType ?? owner?.ElementType) is { } type ? owner?.Options.GetTypeInfo(type) : null);
         }
     }
 

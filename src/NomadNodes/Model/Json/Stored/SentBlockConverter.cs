@@ -28,7 +28,7 @@ internal sealed class SentBlockConverter<T> : JsonConverter<T>
             // The block is read in the slower way below.
         }
 
-        return ReadWhatFits(JsonNode.Parse(document.RootElement.GetRawText()), type);
+        return ReadWhatFits(JsonNode.Parse(document.RootElement.GetRawText(), documentOptions: CheckedJson.Tolerant), type);
     }
 
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
