@@ -5,8 +5,6 @@ namespace NomadNodes.Cli;
 /// <summary>Sets the encoding and the line ends of the program's output, and what happens if it cannot be written.</summary>
 internal static class StandardOutput
 {
-    private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
-
     /// <summary>Ends lines with a line feed on Windows, too. Scripts compare the output of <c>nomad</c>, which has no CRLF.</summary>
     public static void UseLineFeeds() => Console.Out.NewLine = Console.Error.NewLine = "\n";
 
@@ -27,29 +25,6 @@ internal static class StandardOutput
     /// Makes standard output and standard error UTF-8, as those of the <c>nomad</c> command are. By default, .NET replaces characters that
     /// the locale or code page lacks.
     /// </summary>
-    public static void UseUtf8()
-    {
-        if (Console.OutputEncoding.CodePage == Utf8.CodePage)
-        {
-            return;
-        }
-
-        if (!OperatingSystem.IsWindows())
-        {
-            Console.OutputEncoding = Utf8;
-            return;
-        }
-
-        // UTF-8 would change the console's code page, also for the shell. UTF-16 reaches a console without one.
-        Console.OutputEncoding = Encoding.Unicode;
-        if (Console.IsOutputRedirected)
-        {
-            Console.SetOut(new StreamWriter(Console.OpenStandardOutput(), Utf8) { AutoFlush = true });
-        }
-
-        if (Console.IsErrorRedirected)
-        {
-            Console.SetError(new StreamWriter(Console.OpenStandardError(), Utf8) { AutoFlush = true });
-        }
-    }
+    /// <remarks>On Windows, this also sets the code page of the console, which the shell shares.</remarks>
+    public static void UseUtf8() => Console.OutputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
 }
