@@ -18,12 +18,20 @@ internal static class SavedOutput
     // These members identify a node pool. A seed also has a scheduler configuration, but no name.
     private static readonly string[] OnlyOfPools = [nameof(NodePool.SchedulerConfiguration), nameof(NodePool.NodeIdentityTTL)];
 
+    // The JSON of many other tools has these members too, such as a package.json.
+    private static readonly HashSet<string> CommonMembers = new(StringComparer.OrdinalIgnoreCase)
+    {
+        nameof(Node.ID), nameof(Node.Name), nameof(DocumentNode.Version), nameof(NodePool.Description), nameof(DocumentNode.Address),
+        nameof(Node.Meta), nameof(Node.Attributes), nameof(Node.Links), nameof(Node.Resources), nameof(Node.Events),
+    };
+
     /// <summary>Gets the list of a seed in which a value belongs, or null if it is not nodes, node pools or jobs.</summary>
     public static string? ListOf(JsonElement value) => value.ValueKind switch
     {
-        JsonValueKind.Object => ListOfRecord(value),
+        JsonValueKind.Object when IsOfNomad(value) => ListOfRecord(value),
         JsonValueKind.Array when value.GetArrayLength() == 0 => Nodes,
-        JsonValueKind.Array => value.EnumerateArray().Select(ListOfRecord).OfType<string>().Distinct().ToList() is [var only] ? only : null,
+        JsonValueKind.Array when value.EnumerateArray().Any(IsOfNomad) =>
+            value.EnumerateArray().Select(ListOfRecord).OfType<string>().Distinct().ToList() is [var only] ? only : null,
         _ => null,
     };
 
@@ -78,8 +86,19 @@ internal static class SavedOutput
         var misspelling = others.Find(name => !ModelJson.Default.Node.HasMember(name)) is { } unknown
             ? $" {unknown} is a field of neither.{Suggestion.Sentence(unknown, known)}"
             : "";
-        return $"{source} has a Name, but does not show whether it is a node pool or a node. "
-            + $"Put it into {{\"{NodePools}\": […]}} or {{\"{Nodes}\": […]}}.{misspelling}";
+        return $"{source} is not a seed. "
+            + $"Put it into {{\"{NodePools}\": […]}} or {{\"{Nodes}\": […]}} if it is a node pool or a node.{misspelling}";
+    }
+
+    /// <summary>
+    /// Gets whether an object has a member that is not common, or else has Nomad's spelling. A name and a version describe a program.
+    /// </summary>
+    private static bool IsOfNomad(JsonElement record)
+    {
+        List<string> names = record.ValueKind == JsonValueKind.Object ? [.. record.EnumerateObject().Select(CheckedJson.NameOf)] : [];
+        return !names.TrueForAll(CommonMembers.Contains)
+            || names.Contains(nameof(Node.ID))
+            || (names.Contains(nameof(Node.Name)) && !names.Contains(nameof(DocumentNode.Version), StringComparer.OrdinalIgnoreCase));
     }
 
     private static bool IsAlone((string Name, JsonElement Value) member) =>
