@@ -100,7 +100,7 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
         static string Read(string text)
         {
             DocumentErrors errors = [];
-            var seed = StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), errors);
+            var seed = StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), JobLimits.Default, errors);
             Assert.Empty(errors);
             return JsonSerializer.Serialize(seed!, ModelJson.Default.StateDocument) + string.Concat(errors.Warnings);
         }

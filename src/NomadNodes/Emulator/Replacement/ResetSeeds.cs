@@ -28,7 +28,7 @@ internal sealed class ResetSeeds(ServerSettings settings, SeedCatalog seeds)
         }
 
         var seed = request.Document is { } text
-            ? StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), errors, nameof(request.Document))
+            ? StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), settings.AgentFile.Jobs, errors, nameof(request.Document))
             : ReadSeed(request.Seed, errors);
         if (seed is null)
         {

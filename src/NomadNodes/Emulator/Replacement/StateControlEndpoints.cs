@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -29,9 +30,9 @@ internal static class StateControlEndpoints
     };
 
     private static async Task<ControlResult<IndexResponse>> ImportAsync(
-        ControlBody body, StateStore store, StateReplacer replacer, ClockLag lag)
+        ControlBody body, StateStore store, StateReplacer replacer, ClockLag lag, JobLimits limits)
     {
-        if (StateDocumentReader.Read(body.Bytes, body.Errors) is not { } document)
+        if (StateDocumentReader.Read(body.Bytes, limits, body.Errors) is not { } document)
         {
             return new ControlError(body.Errors);
         }

@@ -61,10 +61,12 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
         }
     }
 
-    private static StateDocument? ReadFile(string path, DocumentErrors errors)
+    private StateDocument? ReadFile(string path, DocumentErrors errors)
     {
         var own = new DocumentErrors();
-        var document = TryReadBytes(path, own) is { } json ? StateDocumentReader.Read(json, own, DocumentSource.File) : null;
+        var document = TryReadBytes(path, own) is { } bytes
+            ? StateDocumentReader.Read(bytes, settings.AgentFile.Jobs, own, DocumentSource.File)
+            : null;
         // An exported state can be a backup that is loaded as a seed.
         if (document?.Index is not null)
         {

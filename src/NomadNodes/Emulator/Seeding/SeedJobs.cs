@@ -1,6 +1,8 @@
 using System.Text.Json;
 using NomadNodes.Allocations;
+using NomadNodes.Jobs;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -10,7 +12,8 @@ namespace NomadNodes.Emulator;
 /// Missing members have the defaults of a registration.
 /// </summary>
 /// <param name="seed">The seed as the serializer has read it.</param>
-internal sealed class SeedJobs(StateDocument seed)
+/// <param name="limits">The limits of a registration.</param>
+internal sealed class SeedJobs(StateDocument seed, JobLimits limits)
 {
     public const string Job = "Job";
 
@@ -124,12 +127,33 @@ internal sealed class SeedJobs(StateDocument seed)
             return null;
         }
 
+        if (!WasStored(element))
+        {
+            ValidateCounts(job, place, errors);
+        }
+
         ReadEvaluate(element, job, place, errors);
         return TextOf(element, nameof(job.NodePool)) is null
             && seed.Namespaces?.LastOrDefault(ns => ns.Name == job.Namespace)?.NodePoolConfiguration is { } pools
             ? job with { NodePool = pools.Default }
             : job;
     }
+
+    private void ValidateCounts(Job job, string place, DocumentErrors errors)
+    {
+        errors.AddRange(JobValidation.TotalCountErrors(job, limits).Select(error => $"{place}: {error}."));
+        foreach (var (at, _) in (job.TaskGroups ?? []).Index().Where(group => group.Item.Count < 0))
+        {
+            errors.Add($"{place}.{nameof(job.TaskGroups)}[{at}]: {TaskGroupValidation.NegativeCount}.");
+        }
+    }
+
+    /// <summary>
+    /// Gets whether a job was saved or exported from a server, which can have other limits. Nomad: each stored job has a value for these
+    /// members, and <c>nomad job run -output</c> writes null.
+    /// </summary>
+    private static bool WasStored(JsonElement job) =>
+        IsPresent(job, nameof(Model.Job.Stop), out _) && IsPresent(job, nameof(Model.Job.VaultNamespace), out _);
 
     private static string? TextOf(JsonElement element, string name) =>
         IsPresent(element, name, out var value) && value.ValueKind == JsonValueKind.String && !value.ValueEquals(""u8)

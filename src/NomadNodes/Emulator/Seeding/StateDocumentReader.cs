@@ -1,5 +1,6 @@
 using System.Text.Json;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator;
 
@@ -30,15 +31,17 @@ internal static class StateDocumentReader
 
     /// <summary>Reads a document.</summary>
     /// <param name="bytes">The document as it was saved.</param>
+    /// <param name="limits">The limits for the jobs of a seed.</param>
     /// <param name="errors">Receives the validation errors.</param>
     /// <param name="source">The name of the document in error messages.</param>
     /// <returns>The document, or null if there are errors.</returns>
-    public static StateDocument? Read(ReadOnlyMemory<byte> bytes, DocumentErrors errors, string source = DocumentSource.Body)
+    public static StateDocument? Read(
+        ReadOnlyMemory<byte> bytes, JobLimits limits, DocumentErrors errors, string source = DocumentSource.Body)
     {
         var text = DocumentText.Decode(bytes, errors, source);
         var json = text is not null && PoolFile.IsPoolFile(text) ? PoolFile.ToSeed(text, source, errors) : text;
         if (json is null
-            || CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, found, source), source, SeedParts.Join)
+            || CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, limits, found, source), source, SeedParts.Join)
                 is not { } document)
         {
             return null;
@@ -48,19 +51,19 @@ internal static class StateDocumentReader
         return errors.Count == 0 ? document : null;
     }
 
-    private static StateDocument? ReadAnyForm(JsonElement root, DocumentErrors errors, string source)
+    private static StateDocument? ReadAnyForm(JsonElement root, JobLimits limits, DocumentErrors errors, string source)
     {
         using var seed = SavedOutput.ToSeed(root);
         if (seed is not null || root.ValueKind == JsonValueKind.Object)
         {
-            return Read(seed?.RootElement ?? root, errors, source);
+            return Read(seed?.RootElement ?? root, limits, errors, source);
         }
 
         errors.Add($"{source} is neither a seed nor a list of nodes or of node pools. Use an object, such as {{\"Nodes\": […]}}.");
         return null;
     }
 
-    private static StateDocument? Read(JsonElement root, DocumentErrors errors, string source)
+    private static StateDocument? Read(JsonElement root, JobLimits limits, DocumentErrors errors, string source)
     {
         if (SavedOutput.DescribeUnknown(root, source) is { } unknown)
         {
@@ -82,7 +85,7 @@ internal static class StateDocumentReader
 
         if (document.Index is null)
         {
-            document = new SeedJobs(document).Read(root, errors);
+            document = new SeedJobs(document, limits).Read(root, errors);
         }
 
         return CompleteNodes(document, root, errors);

@@ -1,5 +1,6 @@
 using NomadNodes.Filtering;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Jobs;
 
@@ -25,6 +26,16 @@ internal static class JobValidation
         LaunchValidation.AddPeriodic(errors, job);
         LaunchValidation.AddParameterized(errors, job);
         AddServerRules(errors, job, capabilities);
+        return errors;
+    }
+
+    /// <summary>Validates the sum of the counts of all groups. It also applies to the jobs of seeds.</summary>
+    public static ValidationErrors TotalCountErrors(Job job, JobLimits limits)
+    {
+        var errors = new ValidationErrors();
+        // The sum is a decimal, because two large counts would overflow 64 bits.
+        var count = (job.TaskGroups ?? []).Sum(group => (decimal)group.Count);
+        errors.AddIf(count > limits.MaxCount, $"total count was greater than configured job_max_count: {count} > {limits.MaxCount}");
         return errors;
     }
 
@@ -83,9 +94,6 @@ internal static class JobValidation
         errors.AddIf(
             job.Priority < LowestPriority || job.Priority > limits.MaxPriority,
             $"job priority must be between [{LowestPriority}, {limits.MaxPriority}]");
-
-        // The sum is a decimal, because two large counts would overflow 64 bits.
-        var count = (job.TaskGroups ?? []).Sum(group => (decimal)group.Count);
-        errors.AddIf(count > limits.MaxCount, $"total count was greater than configured job_max_count: {count} > {limits.MaxCount}");
+        errors.AddRange(TotalCountErrors(job, limits));
     }
 }

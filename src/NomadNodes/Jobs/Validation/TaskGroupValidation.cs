@@ -6,6 +6,8 @@ namespace NomadNodes.Jobs;
 /// <summary>What is wrong with a canonical group.</summary>
 internal static class TaskGroupValidation
 {
+    public const string NegativeCount = "Task group count can't be negative";
+
     private const long LeastDiskMB = 10;
 
     /// <param name="group">Canonical.</param>
@@ -15,7 +17,7 @@ internal static class TaskGroupValidation
     {
         var errors = new ValidationErrors();
         errors.AddIf(group.Name.Length == 0, "Missing task group name");
-        errors.AddIf(group.Count < 0, "Task group count can't be negative");
+        errors.AddIf(group.Count < 0, NegativeCount);
         errors.AddIf(group.Tasks is null, "Missing tasks for task group");
         AddClientDisconnect(errors, group);
         AddDisconnect(errors, group.Disconnect, type);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -19,7 +20,8 @@ public sealed class DemoSeedTests : IAsyncLifetime
     {
         var errors = new DocumentErrors();
 
-        var seed = StateDocumentReader.Read(File.ReadAllBytes(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")), errors);
+        var seed = StateDocumentReader.Read(
+            File.ReadAllBytes(Repository.PathOf("src", "NomadNodes", "Seeds", "demo.json")), JobLimits.Default, errors);
 
         Assert.Empty(errors);
         Assert.Equal(

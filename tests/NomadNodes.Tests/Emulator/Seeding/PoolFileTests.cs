@@ -1,6 +1,7 @@
 using System.Text;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -65,7 +66,7 @@ public sealed class PoolFileTests
     {
         DocumentErrors errors = [];
 
-        Assert.Null(StateDocumentReader.Read(FileOf(body), errors));
+        Assert.Null(StateDocumentReader.Read(FileOf(body), JobLimits.Default, errors));
 
         Assert.Contains(error, Assert.Single(errors), StringComparison.Ordinal);
     }
@@ -75,7 +76,7 @@ public sealed class PoolFileTests
     private static NodePool Read(string body)
     {
         DocumentErrors errors = [];
-        var seed = StateDocumentReader.Read(FileOf(body), errors);
+        var seed = StateDocumentReader.Read(FileOf(body), JobLimits.Default, errors);
         Assert.Empty(errors);
         return Assert.Single(seed!.NodePools!);
     }

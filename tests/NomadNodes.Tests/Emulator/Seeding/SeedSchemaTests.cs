@@ -3,6 +3,7 @@ using System.Text.Json;
 using NomadNodes.Emulator;
 using NomadNodes.Model;
 using NomadNodes.SeedSchema;
+using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -35,7 +36,7 @@ public sealed class SeedSchemaTests : ServerTest
         var errors = new DocumentErrors();
 
         Assert.Empty(Schema.Validate(JsonSerializer.Deserialize<JsonElement>(json)));
-        Assert.NotNull(StateDocumentReader.Read(json, errors));
+        Assert.NotNull(StateDocumentReader.Read(json, JobLimits.Default, errors));
         Assert.Empty(errors);
         Assert.Empty(errors.Warnings);
     }
