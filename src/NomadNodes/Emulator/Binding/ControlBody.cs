@@ -40,12 +40,6 @@ internal sealed class ControlBody<T>(T? value, IResult? rejection) : IBoundArgum
 /// <summary>The body of a control call, for handlers that need the cluster to read it.</summary>
 internal sealed class ControlBody : IBoundArgument
 {
-    // The Content-Length header can be wrong, so the buffer is at most this large, or a multiple of the bytes that have arrived.
-    private const int MaxInitialBuffer = 1024 * 1024;
-    private const int MaxGrowth = 8;
-
-    private const int InitialBufferWithoutLength = 4096;
-
     public ReadOnlyMemory<byte> Bytes { get; private init; }
 
     /// <summary>Gets the validation errors. A successful response shows their warnings.</summary>
@@ -57,7 +51,9 @@ internal sealed class ControlBody : IBoundArgument
     {
         try
         {
-            var body = new ControlBody { Bytes = await ReadAsync(context.Request) };
+            using var received = new MemoryStream();
+            await context.Request.Body.CopyToAsync(received);
+            var body = new ControlBody { Bytes = received.GetBuffer().AsMemory(0, (int)received.Length) };
             context.Features.Set(body.Errors);
             return body;
         }
@@ -87,27 +83,6 @@ internal sealed class ControlBody : IBoundArgument
     /// <summary>Gets the names of the fields that a JSON object of this type can have.</summary>
     public static string[] FieldsOf(Type type) =>
         [.. ControlJson.Options.GetTypeInfo(type).Properties.Where(member => member.Set is not null).Select(member => member.Name)];
-
-    private static async Task<ReadOnlyMemory<byte>> ReadAsync(HttpRequest request)
-    {
-        // The additional byte lets the last read find the end without a larger buffer.
-        var expected = Math.Min(request.ContentLength ?? 0, Array.MaxLength) + 1;
-        var buffer = new byte[request.ContentLength is null ? InitialBufferWithoutLength : Math.Min(expected, MaxInitialBuffer)];
-        var length = 0;
-        while (await request.Body.ReadAsync(buffer.AsMemory(length)) is > 0 and var read)
-        {
-            length += read;
-            if (length == buffer.Length)
-            {
-                var size = length < expected ? Math.Min(expected, (long)length * MaxGrowth) : 2L * length;
-                var larger = GC.AllocateUninitializedArray<byte>(checked((int)size));
-                buffer.CopyTo(larger, 0);
-                buffer = larger;
-            }
-        }
-
-        return buffer.AsMemory(0, length);
-    }
 
     private static T? ReadObject<T>(JsonElement root, DocumentErrors errors)
         where T : class

@@ -45,7 +45,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
         return request;
     }
 
-    // Most of the time for a long list would be spent on its JsonDocument, which only errors, warnings and rare fields need.
+    // The serializer makes adding thousands of complete nodes almost three times slower. Only errors, warnings and rare fields need it.
     private static NodesRequest? ReadIfFlawless(string text) => StoredReader.ReadStrictly(Encoding.UTF8.GetBytes(text), ReadListOrWrapped);
 
     private static NodesRequest? ReadListOrWrapped(ref StoredReader reader)

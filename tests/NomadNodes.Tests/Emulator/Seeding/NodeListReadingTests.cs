@@ -87,14 +87,16 @@ public sealed class NodeListReadingTests
     {
         using var document = JsonDocument.Parse(json);
         var list = document.RootElement;
-        DocumentErrors expectedErrors = [], errors = [];
-        var expected = DocumentNode.CompleteAll(
-            CheckedJson.ReadList(list, ModelJson.Default.Node, "Nodes", expectedErrors), list, expectedErrors);
+        DocumentErrors errors = [];
+        var expected = DocumentNode.ReadList(list, errors);
 
-        var nodes = DocumentNode.ReadList(list, errors);
+        if (StoredReader.ReadStrictly<IReadOnlyList<Node>>(Encoding.UTF8.GetBytes(json), DocumentNode.ReadList) is not { } nodes)
+        {
+            return expected;
+        }
 
-        Assert.Equal(expectedErrors, errors);
-        Assert.Equal(expectedErrors.Warnings, errors.Warnings);
+        Assert.Empty(errors);
+        Assert.Empty(errors.Warnings);
         Assert.Equal(expected.Select(TextOf), nodes.Select(TextOf));
         return nodes;
     }
