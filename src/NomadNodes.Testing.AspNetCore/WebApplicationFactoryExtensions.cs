@@ -35,7 +35,11 @@ public static class WebApplicationFactoryExtensions
     /// </remarks>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
-    /// <param name="useClock">Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider.</param>
+    /// <param name="useClock">
+    /// Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider. The <see cref="HttpClient.Timeout"/> of
+    /// a client from <see cref="IHttpClientFactory"/> then also follows that clock, for each blocking query that can outlast it: the
+    /// timeout is shorter than <c>wait</c> + <c>wait</c>/16. For all other requests, it measures only real time.
+    /// </param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
     public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
         this WebApplicationFactory<TEntryPoint> factory, NomadServer nomad, bool useClock, string? token = null)
@@ -65,6 +69,11 @@ public static class WebApplicationFactoryExtensions
             if (time is not null)
             {
                 builder.ConfigureTestServices(services => services.AddSingleton(time));
+            }
+
+            if (useClock && time is not null)
+            {
+                builder.ConfigureTestServices(services => ClockedClientFactory.AddTo(services, nomad.Address, time));
             }
         });
     }

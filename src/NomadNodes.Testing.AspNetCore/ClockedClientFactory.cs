@@ -1,0 +1,41 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Http;
+using Microsoft.Extensions.Options;
+
+namespace NomadNodes.Testing;
+
+/// <summary>
+/// Creates the service's named and typed clients from the framework's handlers and options, and gives each one a
+/// <see cref="WatchTimeoutHandler"/>. The framework's handlers are shared, so none of them can know the timeout of a request's client.
+/// </summary>
+internal sealed class ClockedClientFactory(
+    IHttpMessageHandlerFactory handlers, IOptionsMonitor<HttpClientFactoryOptions> options, Uri address, TimeProvider time)
+    : IHttpClientFactory
+{
+    /// <summary>Replaces the framework's factory. A factory that the service or the test has written stays.</summary>
+    public static void AddTo(IServiceCollection services, Uri address, TimeProvider time)
+    {
+        var registered = services.LastOrDefault(service => service.ServiceType == typeof(IHttpClientFactory) && !service.IsKeyedService);
+        if (registered is { Lifetime: ServiceLifetime.Singleton, ImplementationFactory: { } create })
+        {
+            services.AddSingleton(provider => Replace((IHttpClientFactory)create(provider), provider));
+        }
+
+        IHttpClientFactory Replace(IHttpClientFactory factory, IServiceProvider provider) =>
+            factory is IHttpMessageHandlerFactory handlers && handlers == provider.GetService<IHttpMessageHandlerFactory>()
+                ? ActivatorUtilities.CreateInstance<ClockedClientFactory>(provider, address, time)
+                : factory;
+    }
+
+    public HttpClient CreateClient(string name)
+    {
+        var handler = new WatchTimeoutHandler(handlers.CreateHandler(name), address, time);
+        var client = handler.Client = new HttpClient(handler, disposeHandler: false);
+        foreach (var configure in options.Get(name).HttpClientActions)
+        {
+            configure(client);
+        }
+
+        return client;
+    }
+}
