@@ -133,6 +133,17 @@ public sealed class PlanSettingsTests : IDisposable
     }
 
     [Fact]
+    public void LimitOfAllocations_FollowsFromTheFile()
+    {
+        var path = Path.Combine(_folder, "agent");
+        File.WriteAllText(path, "client { node_max_allocs = 9 }");
+
+        var plan = AgentPlan.Make(AgentCommandLine.Parse(["-config", path, "-dev"]));
+
+        Assert.Equal(9, PlanClient.Of(plan.Tree).MaxAllocs);
+    }
+
+    [Fact]
     public void Environment_OutranksWhatAnAgentIsByItself_AndNomadsFilesOutrankTheEnvironment()
     {
         Environment.SetEnvironmentVariable($"{_prefix}Http__Address", "10.0.0.9");
