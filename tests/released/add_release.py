@@ -16,6 +16,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 from common import stored
+from common.server import Server
 
 RELEASED = pathlib.Path(__file__).resolve().parent
 CHECK_SCRIPT = '''#!/usr/bin/env python3
@@ -39,9 +40,9 @@ SOURCE_RELEASE = RELEASED / "3f39038"
 source = stored.read(SOURCE_NAME, SOURCE_RELEASE)
 
 
-def start(program: str, data: pathlib.Path) -> Any:
+def start(program: str, data: pathlib.Path) -> Server:
     (data.parent / "ready").unlink(missing_ok=True)
-    return stored.Server(program, stored.arguments(source["Arguments"], data), data.parent)
+    return Server(program, stored.arguments(source["Arguments"], data), data.parent)
 
 
 def fill(program: str, data: pathlib.Path) -> Any:

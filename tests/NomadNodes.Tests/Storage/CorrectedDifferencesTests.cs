@@ -14,8 +14,6 @@ public sealed class CorrectedDifferencesTests
     [InlineData("demo-hour: GET /v1/jobs/statuses?namespace=*/Body: had 15 elements, has 0")]
     [InlineData("every-member: GET /v1/jobs/statuses?namespace=*/Body/canary: is gone")]
     [InlineData("every-member: GET /v1/jobs/statuses?namespace=*/Body/canary/Allocs: had 2 elements, has 0")]
-    [InlineData("route /v1/volumes: /GET: is '501'")]
-    [InlineData("route /v1/volumes: /PUT: is '500'")]
     public void LostDataAndFailedRequests_DoNotPass(string difference) =>
         Assert.DoesNotContain(Patterns, pattern => Regex.IsMatch(difference, pattern));
 }

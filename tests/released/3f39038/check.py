@@ -13,16 +13,12 @@ import io
 import subprocess
 import sys
 
-from common.release import CORRECTED
-from common.stored import Checks, Server, arguments, change, copy_of, main, read
+from common.server import Server
+from common.stored import Checks, arguments, change, copy_of, main, read
 
 
 def damaged(program, checks):
     """docs/back-up-data.md: the server does not start, names the file, and changes nothing."""
-
-    def note(what, fault):
-        checks.note(what, "" if any(right.search(f"{what}: {fault}") for right in CORRECTED) else fault)
-
     for what, name, harm in [
         ("a newer schema", "every-table", lambda data: change(data, "UPDATE meta SET Value = '999' WHERE Key = 'schema_version'")),
         (
@@ -50,15 +46,15 @@ def damaged(program, checks):
                     check=False,
                 )
             except subprocess.TimeoutExpired:
-                note(f"damaged: {what}", "the server starts")
+                checks.note(f"damaged: {what}", "the server starts")
                 continue
-            note(
+            checks.note(
                 f"damaged: {what}: is refused",
                 ""
                 if ended.returncode == 1 and "nomadnodes.db" in ended.stderr and "   at " not in ended.stderr
                 else f"exit code {ended.returncode}: {ended.stderr[:300]}",
             )
-            note(f"damaged: {what}: stays as it is", "" if files() == before else "the files have changed")
+            checks.note(f"damaged: {what}: stays as it is", "" if files() == before else "the files have changed")
     with copy_of("killed-tables") as data:
         (data / "nomadnodes.db-wal").unlink()
         server = Server(program, arguments(read("killed-tables")["Arguments"], data), data.parent)
@@ -66,14 +62,16 @@ def damaged(program, checks):
             paths = [one["Path"] for one in server.state()["Variables"]]
         finally:
             server.stop()
-        note("damaged: a database without its -wal: has the first run", "" if paths == ["changed", "deleted", "kept"] else str(paths))
-        note(
+        checks.note(
+            "damaged: a database without its -wal: has the first run", "" if paths == ["changed", "deleted", "kept"] else str(paths)
+        )
+        checks.note(
             "damaged: a database without its -wal: a warning names it",
             "" if "nomadnodes.db-wal" in server.log.read_text() else "no warning",
         )
         # 3f39038 reads this row to refuse what a later version wrote.
         version = change(data, "SELECT Value FROM meta WHERE Key = 'schema_version'")
-        note("meta.schema_version is still there", "" if version and int(version[0][0]) >= 6 else str(version))
+        checks.note("meta.schema_version is still there", "" if version and int(version[0][0]) >= 6 else str(version))
 
 
 def prove(program, checks):

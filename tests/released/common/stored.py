@@ -14,19 +14,20 @@ import functools
 import http.client
 import json
 import lzma
-import os
 import pathlib
-import signal
+import re
 import sqlite3
-import subprocess
 import sys
 import tarfile
 import tempfile
-import time
 
-from common.release import CORRECTED, FOLDER, summary
+from common.server import RECORDED_VERSION, Server
 
-PATIENCE = 60
+# The folder of the script that runs.
+FOLDER = pathlib.Path(sys.argv[0]).resolve().parent
+CORRECTED = [
+    re.compile(line) for line in (pathlib.Path(__file__).parents[1] / "corrected.txt").read_text().splitlines() if line and line[0] != "#"
+]
 SHOWN = 12  # differences of one answer
 CLUTTER_RULES = {
     "drained-at-most?count=0": 200,
@@ -34,51 +35,6 @@ CLUTTER_RULES = {
     "available-at-least?count=2": 200,
     "available-at-least?count=3": 417,
 }
-
-
-class Server:
-    """The program on one data directory."""
-
-    def __init__(self, program, arguments, folder):
-        self.ready = folder / "ready"
-        self.log = folder / "log"
-        environment = {name: value for name, value in os.environ.items() if not name.startswith(("NOMADNODES_", "NOMAD_"))}
-        with open(self.log, "wb") as log:
-            self.process = subprocess.Popen(
-                [program, *arguments, "-ready-file", str(self.ready)], stdout=log, stderr=log, cwd=folder, env=environment
-            )
-        until = time.monotonic() + PATIENCE
-        while not self.ready.exists():
-            if self.process.poll() is not None or time.monotonic() > until:
-                self.stop()
-                raise RuntimeError("does not start: " + self.log.read_text(errors="replace").strip()[-600:])
-            time.sleep(0.02)
-        self.address = self.ready.read_text().strip().split("//")[1]
-
-    def ask(self, method, path, body=None, token=""):
-        connection = http.client.HTTPConnection(self.address, timeout=PATIENCE)
-        with contextlib.closing(connection):
-            connection.request(method, path, None if body is None else json.dumps(body), {"X-Nomad-Token": token} if token else {})
-            answer = connection.getresponse()
-            text = answer.read().decode().replace(self.address, "{address}")
-            index = answer.getheader("X-Nomad-Index")
-        try:
-            value = json.loads(text)
-        except ValueError:
-            value = text
-        return {"Status": answer.status, "Index": index, "Body": value}
-
-    def state(self):
-        return self.ask("GET", "/_emulator/state?secrets=true")["Body"]
-
-    def stop(self):
-        if self.process.poll() is None:
-            self.process.send_signal(signal.SIGTERM)
-            try:
-                self.process.wait(PATIENCE)
-            except subprocess.TimeoutExpired:
-                self.process.kill()
-                self.process.wait()
 
 
 def differences(was, now, exact, place=""):
@@ -157,8 +113,13 @@ def read(name, release=FOLDER):
     return json.loads(lzma.decompress((release / f"{name}.answers.json.xz").read_bytes()))
 
 
-def arguments(wanted, data):
+def with_data(wanted, data):
     return [one.replace("{data}", str(data)) for one in wanted]
+
+
+def arguments(wanted, data):
+    """The arguments of a server whose responses are compared with the recorded ones."""
+    return with_data(wanted, data) + ([] if "--NomadVersion" in wanted else ["--NomadVersion", RECORDED_VERSION])
 
 
 def check(name, program, checks):
@@ -186,7 +147,7 @@ def check(name, program, checks):
             checks.compare(f"{name}: the exported state, put back", kept, again.state())
         finally:
             again.stop()
-        usual = Server(program, arguments(recorded["Usual"], data), folder)
+        usual = Server(program, with_data(recorded["Usual"], data), folder)
         try:
             state = usual.state()
             checks.note(f"{name}: started as usual", missing(recorded, state))
@@ -258,4 +219,5 @@ def main(names, further=None, prove=None):
             part(program, checks)
         except (RuntimeError, OSError, LookupError, AttributeError, sqlite3.Error, http.client.HTTPException) as error:
             checks.note(name, repr(error))
-    return summary(checks.passed, checks.failed)
+    print(f"{checks.passed} passed, {checks.failed} failed")
+    return 1 if checks.failed or not checks.passed else 0

@@ -13,8 +13,8 @@ import io
 import subprocess
 import sys
 
-from common.release import CORRECTED
-from common.stored import PATIENCE, Checks, Server, arguments, change, copy_of, main, read
+from common.server import PATIENCE, Server
+from common.stored import Checks, arguments, change, copy_of, main, read
 
 BASELINE = "20261226032547_Baseline"
 MEMBERS = [
@@ -31,10 +31,6 @@ MEMBERS = [
 
 def migrations(program, checks):
     """docs/back-up-data.md: a later version's database is refused and stays as it is; a server that was killed in a migration continues."""
-
-    def note(what, fault):
-        checks.note(what, "" if any(right.search(f"{what}: {fault}") for right in CORRECTED) else fault)
-
     with copy_of("new-members") as data:
         change(data, "INSERT INTO __EFMigrationsHistory VALUES ('99990101000000_Later', '99.0.0')")
         before = (data / "nomadnodes.db").read_bytes()
@@ -47,15 +43,15 @@ def migrations(program, checks):
                 cwd=data.parent,
                 check=False,
             )
-            note(
+            checks.note(
                 "migrations: an unknown one: is refused",
                 ""
                 if ended.returncode == 1 and "nomadnodes.db" in ended.stderr and "   at " not in ended.stderr
                 else f"exit code {ended.returncode}: {ended.stderr[:300]}",
             )
         except subprocess.TimeoutExpired:
-            note("migrations: an unknown one", "the server starts")
-        note(
+            checks.note("migrations: an unknown one", "the server starts")
+        checks.note(
             "migrations: an unknown one: stays as it is", "" if (data / "nomadnodes.db").read_bytes() == before else "the file has changed"
         )
     with copy_of("adopted") as data:
@@ -72,9 +68,9 @@ def migrations(program, checks):
             server.stop()
         # f293b2a reads these rows to refuse what a later version wrote.
         applied = [name for (name,) in change(data, "SELECT MigrationId FROM __EFMigrationsHistory")]
-        note("migrations: the baseline keeps its name", "" if BASELINE in applied else str(applied))
+        checks.note("migrations: the baseline keeps its name", "" if BASELINE in applied else str(applied))
         version = int(change(data, "SELECT Value FROM meta WHERE Key = 'schema_version'")[0][0])
-        note(
+        checks.note(
             "migrations: a further one raises meta.schema_version",
             "" if version >= 6 + (len(applied) > 1) else f"{version} after {applied}",
         )
