@@ -92,6 +92,9 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
 
     private static (string Subject, string Advice) AdviceForPurge(Node node) => node switch
     {
+        { Status: NodeStatus.Disconnected } => (
+            "purge while disconnected",
+            $"{NodeText.WaitForUnknown} If the machine is meant to be dead, let the test call terminate with ByService: false."),
         { DrainStrategy: not null } =>
             ("purge in a drain", $"Wait until its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}"),
         { LastDrain.Status: DrainStatus.Complete, SchedulingEligibility: NodeEligibility.Ineligible } =>

@@ -139,6 +139,11 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
 
     private static (string Moment, string? Request, string Advice) Describe(Node node, ClientRequests sent)
     {
+        if (node.Status == NodeStatus.Disconnected)
+        {
+            return ("after its node had disconnected", sent.OpenDrain, NodeText.WaitForUnknown);
+        }
+
         if (node.DrainStrategy is not null)
         {
             return ("during its drain", sent.OpenDrain, $"Wait until its DrainStrategy is null, and {NodeText.AllocationsHaveEnded}");

@@ -8,6 +8,10 @@ internal static class NodeText
     /// <summary>The end of a sentence that says when a machine can end. A system job can stay on a drained node for ever.</summary>
     public const string AllocationsHaveEnded = "no allocation of a service or batch job on the node is running or pending.";
 
+    /// <summary>The advice for a disconnected node that has the only copy of some work.</summary>
+    public const string WaitForUnknown =
+        "The allocations of a disconnected node are unknown, but can still run. Wait until each has ended or has a running replacement.";
+
     private const int MaxJobsShown = 3;
 
     public static string NameOf(Node node) => NamedCondition.Shorten(node.Name);

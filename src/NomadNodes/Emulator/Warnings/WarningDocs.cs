@@ -56,9 +56,11 @@ internal static class WarningDocs
             **Rules of `removed-while-running` for machines**
 
             * The server checks a machine at the moment of its `terminate` or `reboot`, and warns only if the machine is
-              [busy](checks.md#terminating-a-node-that-runs-jobs). A machine is busy if it runs service or batch jobs, is neither off
-              nor disconnected, and sends heartbeats. If its heartbeats stopped during the current drain, it stays busy until its node is
-              `down` or `disconnected`.
+              [busy](checks.md#terminating-a-node-that-runs-jobs). A machine is busy if it runs service or batch jobs, is on, and
+              sends heartbeats. If its heartbeats stopped during the current drain, it stays busy until its node is `down`.
+              The end of the drain also excuses it, unless the drain expires or is forced while the node is `disconnected`.
+            * On a `disconnected` node, only the `unknown` allocations count that Nomad has not stopped, and whose replacement neither runs
+              nor has finished. This also applies to the purge of such a node while its machine is on.
             * If `ByService` is true, the server always warns about a busy machine. If it is false, the server never warns.
             * Without `ByService`, the server warns if a drain that your service started is in progress, or if the last drain request of
               your service had no effect. It also warns if your service made the node ineligible before the machine turned off, and purges

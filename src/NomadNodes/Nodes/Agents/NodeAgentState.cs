@@ -15,7 +15,7 @@ internal sealed record NodeAgentState
     /// <summary>Gets whether a test has stopped the heartbeats of the agent.</summary>
     public bool IsSilenced { get; init; }
 
-    /// <summary>Gets whether the silence began during the drain that is still open. A manual clock's time cannot tell that.</summary>
+    /// <summary>Gets whether the silence began during a drain that has not finished. A manual clock's time cannot tell that.</summary>
     public bool IsSilencedInDrain { get; init; }
 
     /// <summary>Gets whether the machine hangs for a reason other than the service, which therefore cannot wait for its work.</summary>
@@ -112,6 +112,10 @@ internal sealed record NodeAgentState
             _ => Phase,
         },
     };
+
+    /// <summary>Gets whether a drain has not finished. Its deadline completes it, but stops nothing on a disconnected node.</summary>
+    public static bool HasUnfinishedDrain(Node node) =>
+        node is { DrainStrategy: not null } or { Status: NodeStatus.Disconnected, LastDrain.Status: DrainStatus.Complete };
 }
 
 /// <summary>Where a machine is in its life. It boots, runs, is off, and boots again.</summary>

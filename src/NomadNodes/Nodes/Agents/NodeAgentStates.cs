@@ -239,7 +239,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             Change(id, state => state with { StartIndex = 0 });
         }
 
-        if (Of(id).IsSilencedInDrain && node.DrainStrategy is null)
+        if (Of(id).IsSilencedInDrain && !NodeAgentState.HasUnfinishedDrain(node))
         {
             Change(id, state => state with { IsSilencedInDrain = false });
         }

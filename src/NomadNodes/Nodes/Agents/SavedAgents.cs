@@ -97,7 +97,7 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         return state with
         {
             LastHeartbeat = hasStarted && restored.Status == NodeStatus.Initializing ? now : state.LastHeartbeat,
-            IsSilencedInDrain = state.IsSilencedInDrain && restored.DrainStrategy is not null,
+            IsSilencedInDrain = state.IsSilencedInDrain && NodeAgentState.HasUnfinishedDrain(restored),
             ReportedStatus = state.ReportedStatus == restored.Status ? state.ReportedStatus : null,
         };
     }

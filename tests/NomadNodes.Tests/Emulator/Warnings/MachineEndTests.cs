@@ -86,36 +86,6 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     }
 
     [Theory]
-    [InlineData("silence 1m", "purge")]
-    [InlineData("silence 1m", "terminate")]
-    [InlineData("silence 1m", "reboot")]
-    [InlineData("silence 1m drain 1m", "purge")]
-    [InlineData("silence 1m drain 1m", "terminate")]
-    [InlineData("silence 1m drain 1m", "reboot")]
-    [InlineData("drain silence 1m", "terminate")]
-    [InlineData("drain silence 1m", "reboot")]
-    [InlineData("drain silence 1m terminate:true", "purge")]
-    public async Task EndOfADisconnectedNode_HasNoWarningAndNoHint(string disconnection, string end)
-    {
-        await PlayAsync(disconnection, lostAfter: Hour);
-        Assert.Equal("disconnected", (await Server.ReadNodeAsync(Nodes[0])).GetProperty("Status").GetString());
-
-        await TakeAsync(end, byService: "true");
-
-        Assert.Empty(await WarningsAsync());
-        Assert.Empty(await HintsAsync());
-    }
-
-    /// <summary>An allocation that was stopped before the disconnection stays <c>running</c>, and the others become unknown.</summary>
-    [Fact]
-    public async Task PurgeOfADisconnectedNode_IsReported_ForAnAllocationThatWasStopping()
-    {
-        await PlayAsync("drain silence 1m purge", lostAfter: Hour);
-
-        Assert.Contains("purged while it ran 1 allocation(s)", (await SingleAsync("removed-while-running")).Text, StringComparison.Ordinal);
-    }
-
-    [Theory]
     [InlineData("purge")]
     [InlineData("terminate:true")]
     [InlineData("reboot:true")]
