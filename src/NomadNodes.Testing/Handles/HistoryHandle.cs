@@ -79,8 +79,8 @@ public sealed class HistoryHandle
     }
 
     /// <summary>
-    /// Checks for how long a job ran fewer allocations than its count, since the first time that all were running. For batch and system
-    /// jobs, allocations that wait for a node do not count as missing.
+    /// Checks for how long a job ran fewer allocations than its count, since the first time that all were running. Lost batch work counts
+    /// as missing until it is replaced. Other allocations of batch and system jobs that wait for a node do not.
     /// </summary>
     /// <param name="job">The ID of the job.</param>
     /// <param name="time">The longest time on the cluster's clock that is allowed for each group, in total.</param>

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Scheduling;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator;
@@ -47,6 +48,19 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
             }
 
             Recount(counted, AsCounted(after));
+            if (before is { IsTerminal: false } && after is not null && IsLostWork(after))
+            {
+                Changing(GroupKey.Of(after)).AwaitReplacement(after);
+            }
+        }
+
+        // A write can list a replacement before the loss.
+        foreach (var (before, after, _) in write.Allocs)
+        {
+            if (before is null && after is { Job.Type: JobType.Batch })
+            {
+                Changing(GroupKey.Of(after)).Replace(after);
+            }
         }
 
         Observe(write.Index, write.Time, state);
@@ -85,6 +99,10 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
         foreach (var (_, job) in state.Jobs.Rows)
         {
             Recount(null, job.Record);
+            foreach (var lost in LostWorkOf(job.Record, state))
+            {
+                Changing(GroupKey.Of(lost)).AwaitReplacement(lost);
+            }
         }
 
         foreach (var (_, alloc) in state.Allocs.Rows)
@@ -107,6 +125,20 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
 
     private static bool IsRunning(Allocation? alloc) => alloc?.ClientStatus == AllocClientStatus.Running;
 
+    // A lost allocation becomes complete when its machine starts again. One that a drain has stopped was given up before.
+    private static bool IsLostWork(Allocation alloc) =>
+        alloc is { Job.Type: JobType.Batch, IsMigrating: false, NextAllocation: "" }
+        && (alloc.ClientStatus == AllocClientStatus.Lost || alloc.DesiredDescription == Descriptions.AllocLost);
+
+    /// <summary>Finds the lost work that waits for its replacement. Without an open evaluation, a job waits for none.</summary>
+    private static IEnumerable<Allocation> LostWorkOf(Job job, Snapshot state)
+    {
+        var key = new JobKey(job.Namespace, job.ID);
+        return job.Type == JobType.Batch && state.EvalsOfJob(key).Any(eval => !eval.IsTerminal)
+            ? state.AllocsOfJob(key).GroupBy(alloc => alloc.Name, (_, named) => named.MaxBy(alloc => alloc.CreateIndex)!).Where(IsLostWork)
+            : [];
+    }
+
     private Allocation? AsCounted(Allocation? alloc) =>
         alloc is not null && _turnedOff.Contains(alloc.ID) ? alloc with { ClientStatus = AllocClientStatus.Pending } : alloc;
 
@@ -115,13 +147,14 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
         foreach (var group in before?.TaskGroups ?? [])
         {
             var history = Changing(new GroupKey(before!.Namespace, before.ID, group.Name));
-            (history.IsInJob, history.Desired) = (false, history.Desired is null ? null : 0);
+            (history.IsInJob, history.Desired, history.Limit) = (false, history.Desired is null ? null : 0, 0);
         }
 
         foreach (var group in after?.TaskGroups ?? [])
         {
             var history = Changing(new GroupKey(after!.Namespace, after.ID, group.Name));
             history.IsInJob = true;
+            history.Limit = after.Stop || after.Status == JobStatus.Dead ? 0 : group.Count;
             history.Desired = after.Type != JobType.Service ? null : after.Stop ? 0 : (int)Math.Min(group.Count, int.MaxValue);
         }
     }

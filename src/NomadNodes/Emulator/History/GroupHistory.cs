@@ -6,6 +6,8 @@ namespace NomadNodes.Emulator;
 /// <summary>The number of running allocations of one task group over time.</summary>
 internal sealed class GroupHistory(GroupKey key)
 {
+    // The indexes in the names of the lost batch allocations that have no replacement.
+    private readonly SortedSet<int> _lost = [];
     private int _live;
     private int _stopping;
     private TimeSpan _timeBelow;
@@ -25,8 +27,11 @@ internal sealed class GroupHistory(GroupKey key)
     /// <summary>Gets or sets whether the group has reached its full count. Its extremes are recorded only from then on.</summary>
     public bool IsWatched { get; set; }
 
-    /// <summary>Gets or sets the count of a service's group. Other groups need as many allocations as have not ended.</summary>
+    /// <summary>Gets or sets the count of a service's group. Other groups need their live allocations and their lost work.</summary>
     public int? Desired { get; set; }
+
+    /// <summary>Gets or sets the number up to which Nomad replaces lost work: the count, or 0 if the job is stopped or dead.</summary>
+    public long Limit { get; set; }
 
     /// <summary>Gets or sets the node on which an allocation was stopped or has ended last.</summary>
     public string LastNode { get; set; } = "";
@@ -42,7 +47,7 @@ internal sealed class GroupHistory(GroupKey key)
 
     public bool IsUnused => !IsInJob && Running + _stopping + _live == 0 && Count == 0;
 
-    private int Count => Desired ?? _live;
+    private int Count => Desired ?? _live + _lost.Count;
 
     /// <param name="sign">1 to count the allocation, or -1 to take it back.</param>
     public void Add(Allocation alloc, int sign)
@@ -53,10 +58,21 @@ internal sealed class GroupHistory(GroupKey key)
         _live += alloc.IsTerminal ? 0 : sign;
     }
 
+    /// <summary>Counts a lost batch allocation as missing, until <see cref="Replace"/> gets one with its name.</summary>
+    public void AwaitReplacement(Allocation lost) => _lost.Add(NameIndex.Of(lost.Name));
+
+    public void Replace(Allocation placed) => _lost.Remove(NameIndex.Of(placed.Name));
+
     /// <summary>Records the numbers after a whole write.</summary>
     /// <param name="before">The state before the write.</param>
     public void Observe(ulong index, DateTimeOffset time, NodePeaks drains, Snapshot before)
     {
+        // Nomad: after a job was scaled down, the lowest free indexes are filled.
+        while (_lost.Count > 0 && _live + _lost.Count > Limit)
+        {
+            _lost.Remove(_lost.Max);
+        }
+
         _course = Course.Continue(Running + _stopping, time);
         _hasHadCount |= Count > 0;
         IsWatched |= Count > 0 && Running >= Count;
@@ -95,7 +111,8 @@ internal sealed class GroupHistory(GroupKey key)
     public void Forget(DateTimeOffset now)
     {
         (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(now), null, 0, 0, 0);
-        (IsWatched, IsInJob, Desired, LastNode) = (false, false, null, "");
+        (IsWatched, IsInJob, Desired, Limit, LastNode) = (false, false, null, 0, "");
+        _lost.Clear();
         Shortages.End(now);
         Shortages.ForgetMissing();
     }

@@ -65,7 +65,8 @@ internal static class HistoryCheckDocs
         "Check for how long a job was below its count",
         "The check fails if a group was below its count for longer than `time` in total. The error lists the longest periods, their "
             + $"causes, and the reason why no node had capacity for a replacement.\n\n{GroupRules}\n"
-            + "* For batch and system jobs, allocations that wait for a node do not count as missing.",
+            + "* Lost batch work counts as missing until it is replaced. Other allocations of batch and system jobs that wait for a node "
+            + "do not.",
         "Expected web.g to be below its count for at most 1m0s, but it was for 2m0.5s. The longest times:",
         [ParameterDoc.Text("time", "The longest time that is allowed for each group, in total. Required.", "1m").Prefilled(), .. Groups]);
 

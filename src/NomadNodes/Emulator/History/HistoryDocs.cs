@@ -23,6 +23,7 @@ internal static class HistoryDocs
             `Groups` lists each task group. Of the groups of removed jobs, it keeps the newest 10,000. A group has these fields:
 
             * `Count` is the count of the group. For batch and system jobs, it is the number of allocations that have not finished.
+              That includes lost batch work that waits for its replacement.
             * `TimeBelow` is how long the group had fewer running allocations than `Count`.
             * `Lowest` is the lowest number of running allocations since all allocations of the group were running for the first time.
               Before that time, it is null. An allocation that Nomad has marked to stop does not count, so `Lowest` becomes 0 if you stop
