@@ -16,12 +16,20 @@ public sealed class FilterExpression
     /// Compiles the expression for a type of record. As in Nomad, a member that the type does not have causes an error only when an
     /// evaluation reaches it.
     /// </summary>
-    public FilterPredicate<T> Compile<T>(FilterType<T> type)
+    public FilterPredicate<T> Compile<T>(FilterType<T> type) => Compile(type, CancellationToken.None);
+
+    /// <summary>Compiles the expression for a type of record, with a token that ends its evaluations.</summary>
+    /// <param name="type">The description of the records.</param>
+    /// <param name="cancellationToken">
+    /// After this token is cancelled, an evaluation throws <see cref="OperationCanceledException"/> at the next element of <c>any</c> or
+    /// <c>all</c>. Only these operators can multiply the time that a record takes.
+    /// </param>
+    public FilterPredicate<T> Compile<T>(FilterType<T> type, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(type);
         var compiler = new Compiler(type, _dialect);
         var condition = compiler.Compile(_tree);
-        return new FilterPredicate<T>(type, condition, condition.ToBatchCondition(type), compiler.Collections);
+        return new FilterPredicate<T>(type, condition, condition.ToBatchCondition(type), compiler.Collections, cancellationToken);
     }
 
     /// <summary>Returns an equivalent expression with normalized spaces, quoted values and no unnecessary parentheses.</summary>

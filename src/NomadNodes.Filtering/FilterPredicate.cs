@@ -10,10 +10,12 @@ public sealed class FilterPredicate<T>
     private readonly Condition _condition;
     private readonly BatchCondition<T>? _batchCondition;
     private readonly int _collections;
+    private readonly CancellationToken _cancellation;
     private Binding[]? _spare;
 
-    internal FilterPredicate(FilterType<T> type, Condition condition, BatchCondition<T>? batchCondition, int collections) =>
-        (_type, _condition, _batchCondition, _collections) = (type, condition, batchCondition, collections);
+    internal FilterPredicate(
+        FilterType<T> type, Condition condition, BatchCondition<T>? batchCondition, int collections, CancellationToken cancellation) =>
+        (_type, _condition, _batchCondition, _collections, _cancellation) = (type, condition, batchCondition, collections, cancellation);
 
     /// <summary>
     /// Evaluates the filter for one record. This allocates memory only if the evaluation fails, if the delegates of the members allocate,
@@ -59,7 +61,7 @@ public sealed class FilterPredicate<T>
             return EvaluateWithBindings(record);
         }
 
-        var evaluation = new Evaluation(_type.Wrap(record), []);
+        var evaluation = new Evaluation(_type.Wrap(record), [], _cancellation);
         var matches = _condition.Evaluate(ref evaluation);
         return evaluation.Error is { } error ? new FilterResult(error) : new FilterResult(matches);
     }
@@ -86,7 +88,7 @@ public sealed class FilterPredicate<T>
     private FilterResult EvaluateWithBindings(T record)
     {
         var bindings = Interlocked.Exchange(ref _spare, null) ?? new Binding[_collections];
-        var evaluation = new Evaluation(_type.Wrap(record), bindings);
+        var evaluation = new Evaluation(_type.Wrap(record), bindings, _cancellation);
         var matches = _condition.Evaluate(ref evaluation);
 
         // The array must not keep records alive.

@@ -10,15 +10,18 @@ internal struct Evaluation
     private const int MaxElements = 1_000_000;
 
     private readonly Binding[] _bindings;
+    private readonly CancellationToken _cancellation;
     private int _elements;
 
     /// <summary>Begins an evaluation.</summary>
     /// <param name="record">The record.</param>
     /// <param name="bindings">A buffer for the elements of the filter's collections.</param>
-    public Evaluation(FilterValue record, Binding[] bindings)
+    /// <param name="cancellation">Ends the evaluation at the next element of a collection.</param>
+    public Evaluation(FilterValue record, Binding[] bindings, CancellationToken cancellation)
     {
         Record = record;
         _bindings = bindings;
+        _cancellation = cancellation;
     }
 
     public readonly FilterValue Record { get; }
@@ -36,6 +39,7 @@ internal struct Evaluation
 
     public bool Bind(int slot, in FilterValue index, in FilterValue element)
     {
+        _cancellation.ThrowIfCancellationRequested();
         _bindings[slot] = new Binding(index, element);
         return ++_elements <= MaxElements || Fail($"the filter looks at more than {MaxElements} elements of one object");
     }

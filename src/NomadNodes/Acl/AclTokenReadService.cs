@@ -16,7 +16,7 @@ internal sealed class AclTokenReadService(StateStore store, BlockingQuery blocki
             return AclErrors.LookupFailed(reason);
         }
 
-        if (!RowFilter<ACLToken>.Create(filterText, () => ACLTokenFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<ACLToken>.Create(filterText, () => ACLTokenFilterType.Instance, aborted).Succeeded(out var filter, out var error))
         {
             return error;
         }

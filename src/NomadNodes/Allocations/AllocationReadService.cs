@@ -16,7 +16,8 @@ internal sealed class AllocationReadService(StateStore store, BlockingQuery bloc
             return new(AllocationErrors.LookupFailed(reason));
         }
 
-        if (!RowFilter<Allocation>.Create(list.Filter, () => AllocationFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Allocation>.Create(list.Filter, () => AllocationFilterType.Instance, aborted)
+            .Succeeded(out var filter, out var error))
         {
             return new(error);
         }

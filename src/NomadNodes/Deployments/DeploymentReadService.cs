@@ -15,7 +15,8 @@ internal sealed class DeploymentReadService(StateStore store, BlockingQuery bloc
             return new(DeploymentErrors.PrefixFailed(reason));
         }
 
-        return RowFilter<Deployment>.Create(request.Filter, () => DeploymentFilterType.Instance).Succeeded(out var filter, out var error)
+        return RowFilter<Deployment>.Create(request.Filter, () => DeploymentFilterType.Instance, aborted)
+            .Succeeded(out var filter, out var error)
             ? blocking.RunAsync(
                 new CreationListQuery<Deployment>(
                     store,

@@ -27,7 +27,8 @@ internal sealed class EvaluationReadService(StateStore store, BlockingQuery bloc
             return new(EvaluationErrors.PrefixFailed(reason));
         }
 
-        if (!RowFilter<Evaluation>.Create(list.Filter, () => EvaluationFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Evaluation>.Create(list.Filter, () => EvaluationFilterType.Instance, aborted)
+            .Succeeded(out var filter, out var error))
         {
             return new(error);
         }
@@ -91,7 +92,7 @@ internal sealed class EvaluationReadService(StateStore store, BlockingQuery bloc
             return EvaluationErrors.PrefixFailed(reason);
         }
 
-        if (!RowFilter<Evaluation>.Create(filterText, () => EvaluationFilterType.Instance).Succeeded(out var filter, out _))
+        if (!RowFilter<Evaluation>.Create(filterText, () => EvaluationFilterType.Instance, aborted).Succeeded(out var filter, out _))
         {
             return EvaluationErrors.FilterUnreadable(Filter.TryParse(RawText.Bytes(filterText), out _, out var error) ? "" : error);
         }

@@ -9,7 +9,7 @@ internal sealed class JobReadService(StateStore store, BlockingQuery blocking)
 {
     public ValueTask<Outcome<ListResult>> ListAsync(JobListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        return RowFilter<Job>.Create(request.Filter, () => JobFilterType.Instance).Succeeded(out var filter, out var error)
+        return RowFilter<Job>.Create(request.Filter, () => JobFilterType.Instance, aborted).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(
                 new JobListQuery(store, request, options.Narrow(filter, static job => job.Namespace, NamespaceCapability.ListJobs)),
                 options,
@@ -23,7 +23,7 @@ internal sealed class JobReadService(StateStore store, BlockingQuery blocking)
     public ValueTask<Outcome<ListResult>> ListStatusesAsync(
         JobStatusesSelection selection, string filterText, ReadOptions options, CancellationToken aborted)
     {
-        if (!RowFilter<Job>.Create(filterText, () => JobFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Job>.Create(filterText, () => JobFilterType.Instance, aborted).Succeeded(out var filter, out var error))
         {
             return new(JobStatusesQuery.ToServerError(error));
         }

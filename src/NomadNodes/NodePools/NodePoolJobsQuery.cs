@@ -13,7 +13,8 @@ namespace NomadNodes.NodePools;
 /// change of any of these jobs wakes the reader.
 /// </summary>
 /// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
-internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRequest request, ReadOptions options, CurrentMode mode)
+internal sealed class NodePoolJobsQuery(
+    StateStore store, string pool, JobListRequest request, ReadOptions options, CurrentMode mode, CancellationToken aborted)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -43,7 +44,7 @@ internal sealed class NodePoolJobsQuery(StateStore store, string pool, JobListRe
 
         var version = mode.ApiVersion;
         var filterText = MayListAnyNamespace(state) ? request.Filter : "";
-        if (!RowFilter<Job>.Create(filterText, version, JobFilterType.In).Succeeded(out var filter, out var error))
+        if (!RowFilter<Job>.Create(filterText, version, JobFilterType.In, aborted: aborted).Succeeded(out var filter, out var error))
         {
             return error;
         }

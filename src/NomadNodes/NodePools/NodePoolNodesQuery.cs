@@ -11,7 +11,8 @@ namespace NomadNodes.NodePools;
 /// is 0 and the filter is not parsed.
 /// </summary>
 /// <param name="mode">Has the version, which a reset can change while the reader waits.</param>
-internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeListRequest request, CurrentMode mode)
+internal sealed class NodePoolNodesQuery(
+    StateStore store, string pool, NodeListRequest request, CurrentMode mode, CancellationToken aborted)
     : IBlockingQuery<Outcome<ListResult>>
 {
     public void Watch(ref WatchSet keys)
@@ -33,7 +34,7 @@ internal sealed class NodePoolNodesQuery(StateStore store, string pool, NodeList
         }
 
         var version = mode.ApiVersion;
-        if (!request.FilterIn(version).Succeeded(out var filter, out var error))
+        if (!request.FilterIn(version, aborted).Succeeded(out var filter, out var error))
         {
             return error;
         }

@@ -12,7 +12,7 @@ internal sealed class NodePoolReadService(StateStore store, BlockingQuery blocki
 {
     public async ValueTask<Outcome<ListResult>> ListAsync(NodePoolListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        if (!RowFilter<NodePool>.Create(request.Filter, mode.ApiVersion, NodePoolFilterType.In, OlderRecords.In)
+        if (!RowFilter<NodePool>.Create(request.Filter, mode.ApiVersion, NodePoolFilterType.In, OlderRecords.In, aborted)
             .Succeeded(out var filter, out var error))
         {
             return error;
@@ -34,13 +34,13 @@ internal sealed class NodePoolReadService(StateStore store, BlockingQuery blocki
     public async ValueTask<Outcome<ListResult>> NodesAsync(
         string name, NodeListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        return await blocking.RunAsync(new NodePoolNodesQuery(store, name, request, mode), options, aborted);
+        return await blocking.RunAsync(new NodePoolNodesQuery(store, name, request, mode, aborted), options, aborted);
     }
 
     public async ValueTask<Outcome<ListResult>> JobsAsync(
         string name, JobListRequest request, ReadOptions options, CancellationToken aborted)
     {
-        return await blocking.RunAsync(new NodePoolJobsQuery(store, name, request, options, mode), options, aborted);
+        return await blocking.RunAsync(new NodePoolJobsQuery(store, name, request, options, mode, aborted), options, aborted);
     }
 }
 

@@ -84,8 +84,8 @@ internal sealed class NodeListQuery(
 /// <summary>A request for a list of nodes.</summary>
 internal sealed record NodeListRequest(string Prefix, string Filter, NodeListFields Fields, ListOptions Options)
 {
-    public Outcome<RowFilter<Node>> FilterIn(ApiVersion version) =>
-        RowFilter<Node>.Create(Filter, version, NodeFilterType.In, OlderRecords.In);
+    public Outcome<RowFilter<Node>> FilterIn(ApiVersion version, CancellationToken aborted) =>
+        RowFilter<Node>.Create(Filter, version, NodeFilterType.In, OlderRecords.In, aborted);
 }
 
 /// <summary>Writes the stubs of nodes, with members that are included only on request, or as an older version does.</summary>

@@ -19,7 +19,7 @@ internal sealed class NodeReadService(StateStore store, BlockingQuery blocking, 
             return new(NodeErrors.LookupFailed(reason));
         }
 
-        return request.FilterIn(mode.ApiVersion).Succeeded(out var filter, out var error)
+        return request.FilterIn(mode.ApiVersion, aborted).Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new NodeListQuery(store, request, prefix, filter, mode), options, aborted)
             : new(error);
     }

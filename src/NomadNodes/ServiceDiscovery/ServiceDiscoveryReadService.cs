@@ -12,7 +12,7 @@ internal sealed class ServiceDiscoveryReadService(StateStore store, BlockingQuer
         blocking.RunAsync(new ServiceNamesQuery(store, isWanted), options, aborted);
 
     public ValueTask<Outcome<ListResult>> ListAsync(JobKey service, InstancePage page, ReadOptions options, CancellationToken aborted) =>
-        RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance)
+        RowFilter<ServiceRegistration>.Create(page.Filter, () => ServiceRegistrationFilterType.Instance, aborted)
             .Succeeded(out var filter, out var error)
             ? blocking.RunAsync(new ServiceInstancesQuery(store, service, filter, page), options, aborted)
             : new(error);

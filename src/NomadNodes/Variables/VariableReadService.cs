@@ -11,7 +11,7 @@ internal sealed class VariableReadService(StateStore store, BlockingQuery blocki
     public ValueTask<Outcome<ListResult>> ListAsync(
         string ns, string prefix, string filterText, ListOptions page, ReadOptions options, CancellationToken aborted)
     {
-        if (!RowFilter<Variable>.Create(filterText, () => VariableFilterType.Instance).Succeeded(out var filter, out var error))
+        if (!RowFilter<Variable>.Create(filterText, () => VariableFilterType.Instance, aborted).Succeeded(out var filter, out var error))
         {
             return new(error);
         }

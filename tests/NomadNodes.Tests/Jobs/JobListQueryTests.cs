@@ -160,5 +160,6 @@ public sealed class JobListQueryTests : IAsyncLifetime
     private static ApiError Error(Outcome<ListResult> outcome) =>
         outcome.Succeeded(out _, out var error) ? throw new InvalidOperationException("It succeeded.") : error;
 
-    private NodePoolJobsQuery PoolJobs(string pool, JobListRequest request) => new(_store, pool, request, default, _mode);
+    private NodePoolJobsQuery PoolJobs(string pool, JobListRequest request) =>
+        new(_store, pool, request, default, _mode, CancellationToken.None);
 }

@@ -115,7 +115,7 @@ public sealed class NodePoolNodesQueryTests : IAsyncLifetime
     private static WaitOutcome OutcomeIf(bool isWoken) => isWoken ? WaitOutcome.Signalled : WaitOutcome.Deadline;
 
     private NodePoolNodesQuery Query(string pool, string filter = "") =>
-        new(_store, pool, new NodeListRequest("", filter, NodeListFields.None, new ListOptions(0, "", false)), _mode);
+        new(_store, pool, new NodeListRequest("", filter, NodeListFields.None, new ListOptions(0, "", false)), _mode, default);
 
     private Waiter WaiterOn(string pool)
     {

@@ -15,7 +15,7 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory 
     {
         // All runs use this state, because the cluster can change in the meantime.
         var saved = await replacer.CaptureAsync("rehearsal");
-        if (!request.Select(saved.State).Succeeded(out var nodes, out var error))
+        if (!request.Select(saved.State, cancellation).Succeeded(out var nodes, out var error))
         {
             return error;
         }

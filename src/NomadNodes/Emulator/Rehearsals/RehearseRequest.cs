@@ -46,7 +46,7 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
     internal int RunsFor(int nodes) => Runs ?? (nodes > ManyNodes ? 1 : DefaultRuns);
 
     /// <summary>Finds the nodes.</summary>
-    internal Outcome<IReadOnlyList<Node>> Select(Snapshot state)
+    internal Outcome<IReadOnlyList<Node>> Select(Snapshot state, CancellationToken aborted)
     {
         if (Nodes is { Count: > 0 })
         {
@@ -57,7 +57,7 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
                 : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
         }
 
-        if (!RowFilter<Node>.Create(Filter!, () => NodeFilterType.Instance).Succeeded(out var filter, out var unreadable))
+        if (!RowFilter<Node>.Create(Filter!, () => NodeFilterType.Instance, aborted).Succeeded(out var filter, out var unreadable))
         {
             return new ApiError(400, $"Filter: {unreadable!.Text}");
         }

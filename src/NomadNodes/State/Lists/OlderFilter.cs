@@ -12,12 +12,12 @@ internal sealed class OlderFilter<T>(FilterPredicate<T> predicate, ApiVersion ve
     private static readonly ConcurrentDictionary<ApiVersion, FilterType<T>> Types = new();
 
     public static Outcome<OlderFilter<T>> Create(
-        string text, ApiVersion version, Func<ApiVersion, FilterType<T>> typeIn, Func<T, ApiVersion, T>? view)
+        string text, ApiVersion version, Func<ApiVersion, FilterType<T>> typeIn, Func<T, ApiVersion, T>? view, CancellationToken aborted)
     {
         var dialect = (version.Has(VersionRules.FilterHasNoIsNil) ? FilterDialect.WithoutIsNil : FilterDialect.None)
             | (version.Has(VersionRules.NamedGroupsNeedP) ? FilterDialect.WithoutShortNamedGroups : FilterDialect.None);
         return Filter.TryParse(RawText.Bytes(text), dialect, out var expression, out var error)
-            ? new OlderFilter<T>(expression.Compile(Types.GetOrAdd(version, typeIn)), version, view)
+            ? new OlderFilter<T>(expression.Compile(Types.GetOrAdd(version, typeIn), aborted), version, view)
             : ListErrors.FilterUnreadable(error);
     }
 

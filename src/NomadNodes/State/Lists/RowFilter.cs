@@ -26,23 +26,29 @@ internal readonly struct RowFilter<T>
     /// (<see cref="RawText"/>).
     /// </param>
     /// <param name="type">Gets the description of the records, which is large and is created only for the first filter.</param>
-    public static Outcome<RowFilter<T>> Create(string text, Func<FilterType<T>> type) =>
-        text.Length == 0 ? default(RowFilter<T>) : Compile(text, type());
+    /// <param name="aborted">Ends a costly evaluation with an exception when the client has left.</param>
+    public static Outcome<RowFilter<T>> Create(string text, Func<FilterType<T>> type, CancellationToken aborted = default) =>
+        text.Length == 0 ? default(RowFilter<T>) : Compile(text, type(), aborted);
 
     /// <summary>Parses and compiles a filter as a version of Nomad does.</summary>
     /// <param name="text">The decoded text of the parameter, or an empty string for no filter.</param>
     /// <param name="version">The version.</param>
     /// <param name="typeIn">Gets the description of the records in a version.</param>
     /// <param name="view">Gives a record the values of an older version (<see cref="OlderRecords"/>), or null if they are the same.</param>
+    /// <param name="aborted">Ends a costly evaluation with an exception when the client has left.</param>
     public static Outcome<RowFilter<T>> Create(
-        string text, ApiVersion version, Func<ApiVersion, FilterType<T>> typeIn, Func<T, ApiVersion, T>? view = null)
+        string text,
+        ApiVersion version,
+        Func<ApiVersion, FilterType<T>> typeIn,
+        Func<T, ApiVersion, T>? view = null,
+        CancellationToken aborted = default)
     {
         if (text.Length == 0 || version is ApiVersion.Default)
         {
-            return text.Length == 0 ? default(RowFilter<T>) : Compile(text, typeIn(version));
+            return text.Length == 0 ? default(RowFilter<T>) : Compile(text, typeIn(version), aborted);
         }
 
-        return OlderFilter<T>.Create(text, version, typeIn, view).Succeeded(out var older, out var error)
+        return OlderFilter<T>.Create(text, version, typeIn, view, aborted).Succeeded(out var older, out var error)
             ? new RowFilter<T>(null, null, older)
             : error;
     }
@@ -113,9 +119,9 @@ internal readonly struct RowFilter<T>
         return result.IsMatch && (_select is null || _select(record));
     }
 
-    private static Outcome<RowFilter<T>> Compile(string text, FilterType<T> type) =>
+    private static Outcome<RowFilter<T>> Compile(string text, FilterType<T> type, CancellationToken aborted) =>
         Filter.TryParse(RawText.Bytes(text), out var expression, out var error)
-            ? new RowFilter<T>(expression.Compile(type), null) { Key = new(type, text) }
+            ? new RowFilter<T>(expression.Compile(type, aborted), null) { Key = new(type, text) }
             : ListErrors.FilterUnreadable(error);
 
     private int MatchEach(ReadOnlySpan<T> records, Span<bool> matches, out ApiError? error)
