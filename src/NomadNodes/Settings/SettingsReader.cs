@@ -58,7 +58,7 @@ internal sealed class SettingsReader(IConfiguration configuration)
         return fallback;
     }
 
-    /// <summary>Reads a time in the form of RFC 3339.</summary>
+    /// <summary>Reads a time of the clock.</summary>
     public DateTimeOffset Time(string key, DateTimeOffset fallback)
     {
         var text = Value(key);
@@ -67,9 +67,9 @@ internal sealed class SettingsReader(IConfiguration configuration)
             return fallback;
         }
 
-        if (Timestamp.TryParse(text, out var time))
+        if (ClockTime.Parse(text) is { } time)
         {
-            return time.ToDateTimeOffset();
+            return time;
         }
 
         Errors.Add($"{key}: '{text}' is not a valid time. Write it as 2026-01-01T00:00:00Z.");

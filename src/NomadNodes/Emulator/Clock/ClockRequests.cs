@@ -29,7 +29,7 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
 
     public ClockMode? ParsedMode => Mode is null ? null : (ClockMode?)ChoiceNames.Parse(typeof(ClockMode), Mode);
 
-    public DateTimeOffset? ParsedNow => Now is not null && Timestamp.TryParse(Now, out var time) ? time.ToDateTimeOffset() : null;
+    public DateTimeOffset? ParsedNow => Now is null ? null : ClockTime.Parse(Now);
 
     public static ClockRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) => ControlBody.ParseObject(body, errors, Rules);
 
@@ -45,7 +45,7 @@ internal sealed class ClockRequest : IControlRequest<ClockRequest>
                 .WithMessage("RealTimeAfter: needs Waits with the value virtual.");
             RuleFor(request => request.Scale).Must(scale => scale is null || SettingsCheck.IsScale(scale.Value))
                 .WithMessage($"Scale: {{PropertyValue}} is not {SettingsCheck.ScaleRange}.");
-            RuleFor(request => request.Now).Must(now => now is null || Timestamp.TryParse(now, out _))
+            RuleFor(request => request.Now).Must(now => now is null || ClockTime.Parse(now) is not null)
                 .WithMessage("Now: '{PropertyValue}' is not a valid time. Write it as 2026-01-01T00:00:00Z.");
         }
     }
