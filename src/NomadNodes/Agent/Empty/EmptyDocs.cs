@@ -7,9 +7,12 @@ namespace NomadNodes.Agent;
 /// <summary>The API document of the endpoints for objects that this server never has.</summary>
 internal static class EmptyDocs
 {
-    public static readonly EndpointDoc Volumes = ByType("List volumes", "csi or host");
+    public static readonly EndpointDoc Volumes = ByType("List volumes", "csi or host") with
+    {
+        Responses = [ResponseDoc.Read("None.", "[]"), CommonDocs.Error("The type is unknown", ClientErrors.ResourceNotFound)],
+    };
 
-    public static readonly EndpointDoc Plugins = ByType("List plugins", "csi");
+    public static readonly EndpointDoc Plugins = ByType("List plugins", "csi. For another type, the response has no body");
 
     public static readonly EndpointDoc Volume = One("Read a CSI volume", EmptyErrors.VolumeNotFound);
 
@@ -42,10 +45,9 @@ internal static class EmptyDocs
     {
         Parameters =
         [
-            ParameterDoc.Text("type", $"The type: {types}. Without it, the list is empty and has no index.", "csi").Prefilled(),
+            ParameterDoc.Text("type", $"The type: {types}. Without a type, the list is empty and has no index.", "csi").Prefilled(),
             CommonDocs.Namespaces,
         ],
-        Responses = [ResponseDoc.Read("None.", "[]"), CommonDocs.Error("The type is unknown", ClientErrors.ResourceNotFound)],
     };
 
     private static EndpointDoc One(string summary, ApiError missing) => new(summary)

@@ -34,15 +34,21 @@ internal static class EmptyListEndpoints
     {
         "csi" => await ListAsync(request, blocking, EmptyListPermissions.CsiVolumes, static () => Untouched),
         "host" => await ListAsync(request, blocking, EmptyListPermissions.HostVolumes, static () => AtLeastOne),
-        var other => ListOfOtherType(other),
+        _ => request.Query.Has("type") ? ClientErrors.ResourceNotFound : ListWithoutType(),
     };
 
-    private static async Task<Response> ListPluginsAsync(ReadRequest request, BlockingQuery blocking, StateStore store) =>
-        request.Query.Get("type") switch
+    /// <summary>Nomad: the type is checked before the common parameters. For any type but csi, the response has no body.</summary>
+    private static async Task<Response> ListPluginsAsync(UncheckedReadRequest request, BlockingQuery blocking, StateStore store)
+    {
+        if (request.Query.Get("type") != "csi")
         {
-            "csi" => await ListAsync(request, blocking, EmptyListPermissions.Plugins, () => store.Current.PluginsIndex),
-            var other => ListOfOtherType(other),
-        };
+            return request.Query.Has("type") ? Response.Empty : ListWithoutType();
+        }
+
+        return request.ParameterError is { } error
+            ? error
+            : await ListAsync(request, blocking, EmptyListPermissions.Plugins, () => store.Current.PluginsIndex);
+    }
 
     private static Task<Response> FindCsiVolumeAsync(ReadRequest request, BlockingQuery blocking) =>
         FindAsync(request, blocking, EmptyListPermissions.CsiVolume, static () => Untouched, EmptyErrors.VolumeNotFound);
@@ -63,8 +69,7 @@ internal static class EmptyListEndpoints
     /// <summary>
     /// Nomad: without a type, the list is always empty. The token is then not checked, and the response has no headers about the state.
     /// </summary>
-    private static Response ListOfOtherType(string type) =>
-        type.Length == 0 ? Response.Json("[]"u8.ToArray()) : ClientErrors.ResourceNotFound;
+    private static Response ListWithoutType() => Response.Json("[]"u8.ToArray());
 
     private static async Task<Response> ListAsync(
         ReadRequest request, BlockingQuery blocking, Func<Permissions, string, bool> allows, Func<ulong> readIndex) =>
