@@ -6,17 +6,13 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-/// <summary>A control call does not ignore a field in its query, or a misspelled parameter.</summary>
+/// <summary>A control call does not ignore a parameter in its query.</summary>
 public sealed partial class MisplacedParameterTests : ServerTest
 {
     private const string FromClients = "namespace=default&region=global&pretty&stale&index=1&wait=1s";
 
-    // These endpoints reject each parameter that they do not take, except for the region.
-    private static readonly string[] Strict =
-    [
-        "GET /history/check/", "GET /warnings/check", "GET /explanation", "GET /sweep",
-        "GET /requests", "DELETE /requests", "POST /requests",
-    ];
+    // These endpoints accept only the region of what clients add.
+    private static readonly string[] Strict = ["GET /history/check/", "GET /requests", "DELETE /requests", "POST /requests"];
 
     /// <summary>Gets each control endpoint of the API document, as in "PUT /node/{id}/reboot".</summary>
     public static TheoryData<string> Endpoints =>
@@ -29,7 +25,7 @@ public sealed partial class MisplacedParameterTests : ServerTest
 
     [Theory]
     [MemberData(nameof(Endpoints))]
-    public async Task Endpoint_RejectsItsFields_AndMisspelledParameters_ButNoOtherParameter(string endpoint)
+    public async Task Endpoint_RejectsEachOtherParameter_ExceptThoseOfClients(string endpoint)
     {
         var operation = OperationOf(endpoint);
         foreach (var field in FieldsOf(operation))
@@ -42,18 +38,22 @@ public sealed partial class MisplacedParameterTests : ServerTest
             }
         }
 
-        foreach (var parameter in ParametersOf(operation))
+        var parameters = ParametersOf(operation).ToList();
+        var known = parameters.Count == 0 ? "This call has no parameters." : $"The parameters are {string.Join(", ", parameters)}.";
+        Assert.Equal([$"unrelated: is not a known parameter. {known}"], await ErrorsAsync(endpoint, "unrelated=1"));
+        foreach (var parameter in parameters)
         {
             var name = parameter + "x";
-            Assert.Equal([$"{name}: is not a known parameter. Did you mean {parameter}?"], await ErrorsAsync(endpoint, $"{name}=1"));
+            Assert.Equal(
+                [$"{name}: is not a known parameter. Did you mean {parameter}? {known}"], await ErrorsAsync(endpoint, $"{name}=1"));
         }
 
         // The feed never ends.
         if (endpoint is not "GET /feed")
         {
             var isStrict = Strict.Any(start => endpoint.StartsWith(start, StringComparison.Ordinal));
-            var others = isStrict ? "region=global" : $"{FromClients}&cache-buster=1";
-            var own = ParametersOf(operation).Contains("timeout") ? "timeout=0s" : "";
+            var others = isStrict ? "region=global" : FromClients;
+            var own = parameters.Contains("timeout") ? "timeout=0s" : "";
 
             // A body that is not valid keeps the call from waiting and from changing anything.
             var (method, path) = RequestOf(endpoint);
@@ -98,6 +98,10 @@ public sealed partial class MisplacedParameterTests : ServerTest
         Assert.False((await Server.SendOkAsync("GET", "/_emulator/condition")).GetProperty("Follower").GetBoolean());
     }
 
+    [Fact]
+    public async Task Dashboard_AcceptsTheQueryOfItsPage() =>
+        Assert.Equal(HttpStatusCode.OK, (await Server.SendAsync("GET", "/_emulator/ui/?cluster=other")).Status);
+
     [Theory]
     [InlineData("name=a")]
     [InlineData("Name")]
@@ -111,16 +115,16 @@ public sealed partial class MisplacedParameterTests : ServerTest
 
         var error = Assert.Single(await ErrorsAsync("DELETE /faults", query));
 
-        Assert.EndsWith("send DELETE /_emulator/faults/NAME.", error, StringComparison.Ordinal);
+        Assert.EndsWith("This call has no parameters.", error, StringComparison.Ordinal);
         Assert.Equal(2, (await Server.SendOkAsync("GET", "/_emulator/faults")).GetProperty("Faults").GetArrayLength());
     }
 
     [Fact]
-    public async Task RemovalOfAllRules_AcceptsOtherParameters()
+    public async Task RemovalOfAllRules_AcceptsTheParametersOfClients()
     {
         await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Status": 500}""");
 
-        var response = await Server.SendOkAsync("DELETE", $"/_emulator/faults?{FromClients}&_=1");
+        var response = await Server.SendOkAsync("DELETE", $"/_emulator/faults?{FromClients}");
 
         Assert.Empty(response.GetProperty("Faults").EnumerateArray());
     }

@@ -1,7 +1,5 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Primitives;
-using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
@@ -15,17 +13,25 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
     /// <summary>Gets the names without "region", which the nomad command adds to each request under exec.</summary>
     public static IEnumerable<string> NamesFromCaller(IQueryCollection query) => query.Keys.Where(name => name != "region");
 
-    public static string DescribeUnknown(string name, IReadOnlyList<string> known)
+    /// <summary>Gets a value, or null if it is missing. Reports a parameter that is empty or repeated.</summary>
+    public string? Text(string name)
     {
-        var advice = Suggestion.Nearest(name, known) is { } nearest
-            ? $"Did you mean {nearest}?"
-            : $"The parameters are {string.Join(", ", known)}.";
-        return $"{name}: is not a known parameter. {advice}";
-    }
+        if (!query.TryGetValue(name, out var values))
+        {
+            return null;
+        }
 
-    /// <summary>Gets a value, or null if it is missing. <see cref="RejectOthers"/> reports an empty one.</summary>
-    public string? Text(string name) =>
-        query.TryGetValue(name, out var values) && (values[0] is { Length: > 0 } || emptiable.Contains(name)) ? values[0] ?? "" : null;
+        var text = values[0] is { Length: > 0 } || emptiable.Contains(name) ? values[0] ?? "" : null;
+        var error = values.Count > 1 ? $"{name}: occurs {values.Count} times. Send it once."
+            : text is null ? $"{name}: is empty. Give it a value or leave it out."
+            : null;
+        if (error is not null && !errors.Contains(error))
+        {
+            errors.Add(error);
+        }
+
+        return text;
+    }
 
     public long? Number(string name, long least, long most)
     {
@@ -58,27 +64,6 @@ internal sealed class ControlQuery(IQueryCollection query, List<string> errors, 
 
         errors.Add($"{name}: '{text}' is not a valid duration. Use 0s to {longest.TotalHours}h, such as 500ms or 30s.");
         return null;
-    }
-
-    /// <summary>Reports the parameters that are not known, empty or repeated.</summary>
-    public void RejectOthers(params string[] known)
-    {
-        foreach (var name in NamesFromCaller(query))
-        {
-            var values = query[name];
-            if (!known.Contains(name, StringComparer.OrdinalIgnoreCase))
-            {
-                errors.Add(DescribeUnknown(name, known));
-            }
-            else if (StringValues.IsNullOrEmpty(values) && !emptiable.Contains(name, StringComparer.OrdinalIgnoreCase))
-            {
-                errors.Add($"{name}: is empty. Give it a value or leave it out.");
-            }
-            else if (values.Count > 1)
-            {
-                errors.Add($"{name}: occurs {values.Count} times. Send it once.");
-            }
-        }
     }
 
     /// <summary>Reports a parameter that is missing.</summary>

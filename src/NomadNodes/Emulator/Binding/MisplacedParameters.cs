@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
@@ -5,10 +6,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Emulator;
 
-/// <summary>
-/// Rejects a query parameter with which the caller of a control endpoint clearly means something that the endpoint would not do: a field of
-/// its body, or a misspelled parameter. Other parameters are left to the endpoint, because callers of earlier versions can send them.
-/// </summary>
+/// <summary>Rejects each query parameter that a control endpoint does not have, because the endpoint would ignore it.</summary>
 internal static class MisplacedParameters
 {
     // Nomad's clients can add these to any request, in exactly this spelling.
@@ -18,31 +16,40 @@ internal static class MisplacedParameters
         group.AddEndpointFilter(static (invocation, next) =>
             ErrorsOf(invocation.HttpContext) is [_, ..] errors ? ValueTask.FromResult<object?>(new ControlError(errors)) : next(invocation));
 
-    /// <summary>Gets the first parameter of a request that is one of the fields in any spelling, or null.</summary>
-    public static string? FindAmong(IQueryCollection query, IReadOnlyList<string> fields) =>
-        query.Keys.Except(AddedByClients).FirstOrDefault(name => FieldNamed(name, fields) is not null);
+    /// <summary>
+    /// Accepts only the region of what Nomad's clients add. Where the query selects what is checked, a caller would take the namespace or
+    /// the index for a selector.
+    /// </summary>
+    public static T SelectsByQuery<T>(this T endpoints)
+        where T : IEndpointConventionBuilder => endpoints.WithMetadata(new SelectingEndpoint());
 
     private static List<string> ErrorsOf(HttpContext context)
     {
-        if (!context.Request.QueryString.HasValue || EndpointDocSource.DocOf(context.GetEndpoint()!) is not { } doc)
+        // The dashboard's files have no description, and its page reads its own query.
+        var endpoint = context.GetEndpoint()!;
+        if (!context.Request.QueryString.HasValue || EndpointDocSource.DocOf(endpoint) is not { } doc)
         {
             return [];
         }
 
         var parameters = doc.Parameters.Where(parameter => parameter.In == "query").Select(parameter => parameter.Name).ToList();
         var fields = FieldsOf(doc.Body);
-        var others = context.Request.Query.Keys.Except(AddedByClients).Except(parameters, StringComparer.OrdinalIgnoreCase);
-        return [.. others.Select(name => ErrorOf(name, parameters, fields)).OfType<string>()];
+        var sent = endpoint.Metadata.GetMetadata<SelectingEndpoint>() is null
+            ? context.Request.Query.Keys.Except(AddedByClients)
+            : ControlQuery.NamesFromCaller(context.Request.Query);
+        return [.. sent.Except(parameters, StringComparer.OrdinalIgnoreCase).Select(name => ErrorOf(name, parameters, fields))];
     }
 
-    private static string? ErrorOf(string name, List<string> parameters, IReadOnlyList<string> fields)
+    private static string ErrorOf(string name, List<string> parameters, IReadOnlyList<string> fields)
     {
         if (FieldNamed(name, fields) is { } field)
         {
             return $"{name}: is a field of the body, not a parameter. Send it in a JSON body, as in {{\"{field}\": …}}.";
         }
 
-        return Suggestion.Nearest(name, parameters) is null ? null : PrintableText.Escape(ControlQuery.DescribeUnknown(name, parameters));
+        var guess = Suggestion.Nearest(name, parameters) is { } nearest ? $" Did you mean {nearest}?" : "";
+        var known = parameters.Count == 0 ? "This call has no parameters." : $"The parameters are {string.Join(", ", parameters)}.";
+        return $"{PrintableText.Escape(name)}: is not a known parameter.{guess} {known}";
     }
 
     // Python's keywords and Nomad's own parameters have underscores, as in no_quorum.
@@ -54,4 +61,6 @@ internal static class MisplacedParameters
 
     private static IReadOnlyList<string> FieldsOf(BodyDoc? body) =>
         body?.Fields ?? (body?.Example.Type is { } type ? ControlBody.FieldsOf(type) : []);
+
+    private sealed class SelectingEndpoint;
 }

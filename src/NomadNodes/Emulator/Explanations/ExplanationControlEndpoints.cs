@@ -14,7 +14,7 @@ internal static class ExplanationControlEndpoints
     private static ControlResult<Explanation> Show(HttpRequest request, Explainer explainer)
     {
         var query = new ControlQuery(request.Query, []);
-        query.RejectOthers("about");
-        return query.Errors.Count > 0 ? new ControlError(query.Errors) : explainer.Explain(query.Text("about"));
+        var about = query.Text("about");
+        return query.Errors.Count > 0 ? new ControlError(query.Errors) : explainer.Explain(about);
     }
 }

@@ -24,7 +24,7 @@ internal static class HistoryCheckControlEndpoints
         RouteHandlerBuilder Map(string name, Func<ControlQuery, Rule> read) => control.MapGet(
             $"{HistoryCheckPath.Prefix}/{name}",
             (HttpRequest request, RunHistory history, StateStore store, FailedParts failed, CheckResponses checks) =>
-                Check(read, request, history, store, failed, checks));
+                Check(read, request, history, store, failed, checks)).SelectsByQuery();
     }
 
     private delegate IReadOnlyList<string>? Rule(HistoryView history, Snapshot state);
@@ -71,13 +71,13 @@ internal static class HistoryCheckControlEndpoints
 
     private static Rule RunAtLeast(ControlQuery query)
     {
-        var (groups, count) = (ReadGroups(query, "count"), ReadCount(query));
+        var (groups, count) = (ReadGroups(query), ReadCount(query));
         return (history, _) => HistoryRules.RanAtLeast(history, groups, count);
     }
 
     private static Rule BelowAtMost(ControlQuery query)
     {
-        var groups = ReadGroups(query, "time");
+        var groups = ReadGroups(query);
         query.Require("time", "1m");
         var time = DurationText.Parse(query.Text("time"));
         if (time is null && query.Text("time") is { } text)
@@ -90,30 +90,29 @@ internal static class HistoryCheckControlEndpoints
 
     private static Rule DrainedBeforeRemoval(ControlQuery query)
     {
-        query.RejectOthers("node");
-        return (history, _) => HistoryRules.DrainedBeforeRemoval(history, query.Text("node"));
+        var node = query.Text("node");
+        return (history, _) => HistoryRules.DrainedBeforeRemoval(history, node);
     }
 
     private static Rule DrainedWithoutForce(ControlQuery query)
     {
-        query.RejectOthers("node");
-        return (history, _) => HistoryRules.DrainedWithoutForce(history, query.Text("node"));
+        var node = query.Text("node");
+        return (history, _) => HistoryRules.DrainedWithoutForce(history, node);
     }
 
     private static Rule InOrder(ControlQuery query)
     {
-        query.RejectOthers("node", "changes");
+        var node = query.Text("node");
         query.Require("node", ControlDocs.NodeId.Example);
         query.Require("changes", "drain-completed,removed");
         var changes = query.Text("changes")?.Split(',', StringSplitOptions.TrimEntries) ?? [];
         query.Errors.AddRange(changes.Except(HistoryChange.OfNodes).Select(name =>
             $"changes: '{name}' is not a change of a node. Use {string.Join(", ", HistoryChange.OfNodes)}."));
-        return (history, _) => HistoryRules.InOrder(history, query.Text("node")!, changes);
+        return (history, _) => HistoryRules.InOrder(history, node!, changes);
     }
 
     private static NodeLimit ReadLimit(ControlQuery query)
     {
-        query.RejectOthers("count", "pool", "datacenter");
         var limit = new NodeLimit(ReadCount(query), query.Text("pool"), query.Text("datacenter"));
         if (limit is { Pool: not null, Datacenter: not null })
         {
@@ -129,9 +128,8 @@ internal static class HistoryCheckControlEndpoints
         return query.Number("count", 0, int.MaxValue) ?? 0;
     }
 
-    private static GroupSelector ReadGroups(ControlQuery query, string limit)
+    private static GroupSelector ReadGroups(ControlQuery query)
     {
-        query.RejectOthers("job", limit, "group", "namespace");
         query.Require("job", "web");
         return new GroupSelector(query.Text("namespace") ?? "default", query.Text("job") ?? "", query.Text("group"));
     }

@@ -26,7 +26,6 @@ internal static class SweepControlEndpoints
     private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, RunStory story, WarningLists mistakes)
     {
         var query = new ControlQuery(request.Query, []);
-        query.RejectOthers("failures", "depth");
         var failures = SweepFailure.ParseList(query.Text("failures"), "failures", query.Errors);
         var depth = (int?)query.Number("depth", 1, RunName.MaxDepth);
         return query.Errors.Count > 0 ? new ControlError(query.Errors) : sweep.View(failures, depth, story, mistakes);
@@ -49,7 +48,6 @@ internal static class SweepControlEndpoints
         HttpRequest request, ServerSweep sweep, ClusterLifetime lifetime, CancellationToken aborted)
     {
         var query = new ControlQuery(request.Query, []);
-        query.RejectOthers("timeout");
         var timeout = query.Duration("timeout", LongestWait) ?? DefaultWait;
         if (query.Errors.Count > 0)
         {

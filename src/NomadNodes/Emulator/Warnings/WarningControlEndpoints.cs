@@ -25,11 +25,7 @@ internal static class WarningControlEndpoints
     {
         var allowed = request.Query[Allow].SelectMany(kinds => kinds!.Split(',', StringSplitOptions.RemoveEmptyEntries)).ToList();
         List<string> errors =
-        [
-            .. ControlQuery.NamesFromCaller(request.Query).Except([Allow, Hints], StringComparer.OrdinalIgnoreCase)
-                .Select(name => $"{name}: is not a parameter. Use {Allow} or {Hints}."),
-            .. allowed.Except(WarningKind.Allowable).Select(kind => Suggestion.NotOneOf(Allow, kind, WarningKind.Allowable)),
-        ];
+            [.. allowed.Except(WarningKind.Allowable).Select(kind => Suggestion.NotOneOf(Allow, kind, WarningKind.Allowable))];
         var checksHints = false;
         if (request.Query.TryGetValue(Hints, out var sent) && !bool.TryParse(sent, out checksHints))
         {

@@ -82,8 +82,8 @@ public sealed class WarningControlTests : WarningTest
 
     [Theory]
     [InlineData("allow=busyloop", "Did you mean busy-loop?")]
-    [InlineData("alow=busy-loop", "alow: is not a known parameter. Did you mean allow?")]
-    [InlineData("except=busy-loop", "except: is not a parameter. Use allow or hints.")]
+    [InlineData("alow=busy-loop", "alow: is not a known parameter. Did you mean allow? The parameters are allow, hints.")]
+    [InlineData("except=busy-loop", "except: is not a known parameter. The parameters are allow, hints.")]
     [InlineData("hints=yes", "hints: 'yes' is not true or false.")]
     public async Task Check_RejectsUnknownNames(string query, string error) => Assert.EndsWith(
         error, Assert.Single(await Server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", $"{Check}?{query}")), StringComparison.Ordinal);

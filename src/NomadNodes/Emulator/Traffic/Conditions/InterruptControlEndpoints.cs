@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator;
 internal static class InterruptControlEndpoints
 {
     public static void MapInterrupt(this RouteGroupBuilder control) =>
-        control.MapPost("/requests/interrupt", Interrupt).Describe(() => RequestDocs.Interrupt);
+        control.MapPost("/requests/interrupt", Interrupt).SelectsByQuery().Describe(() => RequestDocs.Interrupt);
 
     private static ControlResult<InterruptResponse> Interrupt(
         HttpRequest request,

@@ -20,9 +20,6 @@ internal static class FaultControlEndpoints
         faults.MapDelete("/{id}", Remove).Describe(() => FaultDocs.Remove);
     }
 
-    public static string ClearsAll(string parameter) =>
-        $"{parameter}: is not a parameter, because this call removes all rules. To remove one rule, send DELETE /_emulator/faults/NAME.";
-
     private static ControlResult<FaultList> List(FaultRules rules) => new FaultList(rules.List().Select(FaultView.Of));
 
     private static ControlResult<FaultList> Check(
@@ -58,13 +55,8 @@ internal static class FaultControlEndpoints
         .Select(text => new ApiError(400, text))
         .FirstOrDefault();
 
-    private static ControlResult<FaultList> Clear(HttpRequest request, FaultRules rules)
+    private static ControlResult<FaultList> Clear(FaultRules rules)
     {
-        if (MisplacedParameters.FindAmong(request.Query, ["ID", .. ControlBody.FieldsOf(typeof(FaultRequest))]) is { } parameter)
-        {
-            return new ControlError([ClearsAll(parameter)]);
-        }
-
         rules.Clear();
         return List(rules);
     }

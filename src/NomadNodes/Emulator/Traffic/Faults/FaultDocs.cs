@@ -85,7 +85,7 @@ internal static class FaultDocs
     };
 
     public static readonly EndpointDoc Clear = ControlDocs.Call(
-        "Remove all fault rules", "Requests that a rule is delaying continue at once.", null, All, FaultControlEndpoints.ClearsAll("name"));
+        "Remove all fault rules", "Requests that a rule is delaying continue at once.", null, All);
 
     public static readonly EndpointDoc Check = new("Check that fault rules were applied")
     {

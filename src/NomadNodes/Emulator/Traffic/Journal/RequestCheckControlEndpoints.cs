@@ -10,8 +10,8 @@ internal static class RequestCheckControlEndpoints
 {
     public static void MapRequestChecks(this RouteGroupBuilder control)
     {
-        control.MapGet("/requests/count", Count).Describe(() => RequestDocs.Count);
-        control.MapGet("/requests/check", Check).Describe(() => RequestDocs.Check);
+        control.MapGet("/requests/count", Count).SelectsByQuery().Describe(() => RequestDocs.Count);
+        control.MapGet("/requests/check", Check).SelectsByQuery().Describe(() => RequestDocs.Check);
     }
 
     private static ControlResult<RequestCount> Count(

@@ -9,12 +9,11 @@ namespace NomadNodes.Emulator;
 internal static class RequestControlEndpoints
 {
     private const string Off = "The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one.";
-    private const string ClearsAll = "This request has no parameters, because it always deletes all recorded requests.";
     private const string Stopping = "The server is stopping.";
 
     public static void MapRequests(this RouteGroupBuilder control)
     {
-        var requests = control.MapGroup("/requests");
+        var requests = control.MapGroup("/requests").SelectsByQuery();
         requests.MapGet("", List).Describe(() => RequestDocs.List);
         requests.MapGet("/wait", WaitAsync).Describe(() => RequestDocs.Wait);
         requests.MapDelete("", Clear).Describe(() => RequestDocs.Clear);
@@ -29,12 +28,6 @@ internal static class RequestControlEndpoints
 
     private static ControlResult<RequestList> Clear(HttpRequest request, RequestJournal journal, SelectorCheck selectors)
     {
-        // A request with parameters expects that only some entries are deleted.
-        if (ControlQuery.NamesFromCaller(request.Query).Any())
-        {
-            return new ControlError([ClearsAll]);
-        }
-
         journal.Clear();
         return List(request, journal, selectors);
     }

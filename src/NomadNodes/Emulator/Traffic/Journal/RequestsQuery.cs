@@ -7,12 +7,8 @@ namespace NomadNodes.Emulator;
 /// <summary>Parses the parameters of the endpoints that read the journal.</summary>
 internal sealed class RequestsQuery
 {
-    private static readonly string[] Filters =
-        ["method", "path", "route", "query", "headers", "status", "token", "pointer", "equals", "after", "pending"];
     // For these parameters, an empty text is valid: it stands for the whole body or for an empty value.
     private static readonly string[] Emptiable = ["pointer", "equals"];
-    private static readonly string[] Waits = [.. Filters, "count", "timeout"];
-    private static readonly string[] Watchers = ["path", "count", "timeout"];
     private const int MaxWatchers = 1_000_000;
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LongestWait = TimeSpan.FromHours(1);
@@ -32,12 +28,8 @@ internal sealed class RequestsQuery
 
     /// <summary>Parses the filter. If there are errors, the result must not be used.</summary>
     /// <param name="isList">Whether the requests are only listed. An empty list is the right result for an emulator path.</param>
-    public static JournalQuery Read(IQueryCollection query, SelectorCheck check, List<string> errors, bool isList = false)
-    {
-        var reader = new RequestsQuery(query, check, errors) { AllowsEmulatorPaths = isList };
-        reader._query.RejectOthers(Filters);
-        return reader.ReadFilters();
-    }
+    public static JournalQuery Read(IQueryCollection query, SelectorCheck check, List<string> errors, bool isList = false) =>
+        new RequestsQuery(query, check, errors) { AllowsEmulatorPaths = isList }.ReadFilters();
 
     /// <summary>Parses the filter, the number of requests to wait for and the timeout.</summary>
     /// <param name="query">The parameters.</param>
@@ -48,7 +40,6 @@ internal sealed class RequestsQuery
         IQueryCollection query, SelectorCheck check, int most, List<string> errors)
     {
         var reader = new RequestsQuery(query, check, errors);
-        reader._query.RejectOthers(Waits);
         return (reader.ReadFilters(), reader.ReadCount(most), reader.ReadTimeout());
     }
 
@@ -56,7 +47,6 @@ internal sealed class RequestsQuery
     public static (JournalQuery Query, long? Count) ReadCheck(IQueryCollection query, SelectorCheck check, List<string> errors)
     {
         var reader = new RequestsQuery(query, check, errors);
-        reader._query.RejectOthers([.. Filters, "count"]);
         return (reader.ReadFilters(), reader._query.Number("count", 0, int.MaxValue));
     }
 
@@ -65,7 +55,6 @@ internal sealed class RequestsQuery
         IQueryCollection query, SelectorCheck check, List<string> errors)
     {
         var reader = new RequestsQuery(query, check, errors);
-        reader._query.RejectOthers(Watchers);
         return (reader.ReadPath(), reader.ReadCount(MaxWatchers), reader.ReadTimeout());
     }
 

@@ -10,7 +10,7 @@ namespace NomadNodes.Emulator;
 internal static class WatcherControlEndpoints
 {
     public static void MapWatchers(this RouteGroupBuilder control) =>
-        control.MapGet("/requests/watchers", WaitAsync).Describe(() => WatcherDocs.Wait);
+        control.MapGet("/requests/watchers", WaitAsync).SelectsByQuery().Describe(() => WatcherDocs.Wait);
 
     private static async Task<ControlResult<WatcherList>> WaitAsync(
         HttpRequest request,

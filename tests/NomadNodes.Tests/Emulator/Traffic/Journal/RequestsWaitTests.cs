@@ -158,7 +158,6 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         "?path=/v1/nodes%3Findex=1",
         "path: '/v1/nodes?index=1' is not a valid path. It has a query. Use a form such as /v1/node/:id/drain or /v1/node/*.")]
     [InlineData("?method=GET&method=PUT", "method: occurs 2 times. Send it once.")]
-    [InlineData("?methods=GET", "methods: is not a known parameter. Did you mean method?")]
     public async Task Wait_IsRejected_IfItsParametersDoNotFit(string query, params string[] errors) =>
         Assert.Equal(errors, await ErrorsAsync(HttpStatusCode.BadRequest, query));
 
@@ -168,9 +167,8 @@ public sealed class RequestsWaitTests : IAsyncLifetime
             [
                 "count: is not a known parameter. The parameters are "
                     + "method, path, route, query, headers, status, token, pointer, equals, after, pending.",
-                "after: '-1' is not a whole number between 0 and 9223372036854775807.",
             ],
-            await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1&after=-1"));
+            await _server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", "/_emulator/requests?count=1"));
 
     [Fact]
     public async Task Clear_IsRejected_IfItNamesSome()
@@ -178,7 +176,7 @@ public sealed class RequestsWaitTests : IAsyncLifetime
         await _server.SendAsync("GET", "/v1/nodes");
 
         Assert.Equal(
-            ["This request has no parameters, because it always deletes all recorded requests."],
+            ["method: is not a known parameter. This call has no parameters."],
             await _server.ErrorsAsync(HttpStatusCode.BadRequest, "DELETE", "/_emulator/requests?method=PUT"));
         Assert.Equal(1, (await _server.SendOkAsync("GET", "/_emulator/requests")).GetProperty("Requests").GetArrayLength());
     }

@@ -74,12 +74,11 @@ public sealed class WatcherCallTests : ServerTest
     [Fact]
     public async Task Wait_IsRejected_IfParametersAreWrong() => Assert.Equal(
         [
-            "method: is not a known parameter. The parameters are path, count, timeout.",
             "path: 'nodes' is not a valid path. It lacks its first slash. Use a form such as /v1/node/:id/drain or /v1/node/*.",
             "count: '0' is not a whole number between 1 and 1000000.",
             "timeout: '2d' is not a valid duration. Use 0s to 1h, such as 500ms or 30s.",
         ],
-        await Server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", $"{Path}?method=GET&path=nodes&count=0&timeout=2d"));
+        await Server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", $"{Path}?path=nodes&count=0&timeout=2d"));
 
     [Fact]
     public async Task Wait_Ends_WhenTheServerStops()
