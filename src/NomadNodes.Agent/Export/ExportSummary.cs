@@ -74,7 +74,7 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
         var (drains, reason) = options.Allocations ? ("", "finished or stopped") : ("drains, ", "finished, or started by another job");
         var jobs = OmittedJobs > 0 ? $", {CountText.Of(OmittedJobs, "job")} ({reason})" : "";
         var redacted = RedactedValues > 0
-            ? $" The export replaced {CountText.Of(RedactedValues, "value")} in jobs with '{SecretNames.Redacted}', because such "
+            ? $" The export replaced {CountText.Of(RedactedValues, "value")} with '{SecretNames.Redacted}', because such "
                 + "values may be secret (--keep-values keeps them)."
             : "";
         var metadata = _withoutLayers > 0

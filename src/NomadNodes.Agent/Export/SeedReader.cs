@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using NomadNodes.Model;
 using NomadNodes.State;
 
@@ -6,7 +7,7 @@ namespace NomadNodes.Cli.Export;
 
 /// <summary>
 /// Reads a cluster and creates a seed. The seed contains what clients sent to the cluster, and with allocations also the work in
-/// progress. It does not contain the history, or the values that <see cref="JobSecrets"/> replaces.
+/// progress. It does not contain the history, or the values that <see cref="SeedSecrets"/> replaces.
 /// </summary>
 /// <remarks>Each record is reduced when it arrives, so that the memory follows the size of the seed.</remarks>
 internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, TimeProvider time, IProgress<string> progress)
@@ -33,7 +34,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
 
     private static readonly string[] OmittedJobMembersWithoutAllocations = ["Stable", "Dispatched", "ParentID", .. OmittedJobMembers];
 
-    private readonly JobSecrets _secrets = new(options.KeepValues);
+    private readonly SeedSecrets _secrets = new(options.KeepValues);
     private readonly SeedRecordFactory _records = new();
     private readonly ExportSummary _summary = new(cluster, options);
 
@@ -50,7 +51,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         [
             new("NodePools", "node pool", await ReadNodePoolsAsync(nodes, jobs)),
             // The nodes of a seed register in the order of the list, so they keep their order of age.
-            new("Nodes", "node", [.. nodes.OrderBy(node => node.CreateIndex).Select(node => node.Record)]),
+            new("Nodes", "node", [.. nodes.OrderBy(node => node.CreateIndex).Select(node => node.Record.ChangedBy(_secrets.RedactNode))]),
         ];
         if (!options.NodesOnly)
         {
@@ -74,8 +75,14 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         || ns.Text("Description") != DefaultNamespaceDescription
         || !ns.Without(["Name", "Description", .. RemoteRecords.Bookkeeping]).IsEmpty();
 
-    private SeedRecord DescribeNamespace(JsonObject ns) =>
-        _records.Create(ns.Without(RemoteRecords.Bookkeeping), ModelJson.Default.Namespace);
+    private SeedRecord DescribeNamespace(JsonObject ns) => DescribeWithMetadata(ns, ModelJson.Default.Namespace);
+
+    private SeedRecord DescribeWithMetadata(JsonObject record, JsonTypeInfo type)
+    {
+        var own = record.Without(RemoteRecords.Bookkeeping);
+        _secrets.RedactMetadataOf(own);
+        return _records.Create(own, type);
+    }
 
     private async Task<SeedRecord?> ReadSchedulerAsync()
     {
@@ -142,7 +149,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
             pools.Add(pool ?? new JsonObject { ["Name"] = name });
         }
 
-        return pools.ConvertAll(pool => _records.Create(pool.Without(RemoteRecords.Bookkeeping), ModelJson.Default.NodePool));
+        return pools.ConvertAll(pool => DescribeWithMetadata(pool, ModelJson.Default.NodePool));
     }
 
     private async Task<IReadOnlyList<RemoteJob>> ReadJobsAsync(string[] namespaces)
@@ -185,7 +192,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         }
 
         var own = job.Without(options.Allocations ? OmittedJobMembers : OmittedJobMembersWithoutAllocations);
-        _secrets.Redact(own);
+        _secrets.RedactJob(own);
         return new RemoteJob(job, _records.Create(own, ModelJson.Default.Job), hasQueuedWork);
     }
 

@@ -19,6 +19,13 @@ internal sealed class SeedRecord(JsonObject record)
         return new SeedRecord(copy);
     }
 
+    /// <summary>Returns a changed copy, or this record if <paramref name="change"/> returns false.</summary>
+    public SeedRecord ChangedBy(Func<JsonObject, bool> change)
+    {
+        var copy = JsonNode.Parse(_json)!.AsObject();
+        return change(copy) ? new SeedRecord(copy) : this;
+    }
+
     public void WriteTo(Utf8JsonWriter writer)
     {
         // WriteRawValue would not indent it.

@@ -117,7 +117,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         Assert.Contains("\"PLAIN\": \"redacted\"", output);
         Assert.Contains("\"owner\": \"team\"", output);
         Assert.Contains("\"image\": \"nginx\"", output);
-        Assert.Contains("values in jobs with 'redacted', because such values may be secret (--keep-values keeps them).", summary);
+        Assert.Contains("values with 'redacted', because such values may be secret (--keep-values keeps them).", summary);
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using NomadNodes.Emulator;
 
 namespace NomadNodes.Tests.Program.Export;
 
-public sealed class JobSecretsTests
+public sealed class SeedSecretsTests
 {
     private const string Digest = "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
@@ -23,6 +23,17 @@ public sealed class JobSecretsTests
     [InlineData("""{"Config":{"port":80,"api_key":1234}}""")]
     [InlineData("""{"Meta":{"Secrets":"x","env":"prod"}}""")]
     [InlineData("""{"Config":{"labels":[{"db_password":1234,"env":"prod"}]}}""")]
+    [InlineData("""{"Config":{"command":"run --token x"}}""")]
+    [InlineData("""{"Config":{"args":[1234]}}""")]
+    [InlineData("""{"Config":{"entrypoint":["db -px"]}}""")]
+    [InlineData("""{"Config":{"class":"Main","jvm_options":["-Dpw=x"]}}""")]
+    [InlineData("""{"Config":{"template_args":["x"]}}""")]
+    [InlineData("""{"Config":{"cmds":["login x"]}}""")]
+    [InlineData("""{"Config":{"health":[{"StartCmd":"login x"}]}}""")]
+    [InlineData("""{"Services":[{"Checks":[{"Type":"script","Args":["-ax"]}]}]}""")]
+    [InlineData("""{"Services":[{"Connect":{"SidecarTask":{"Config":{"args":["x"]}}}}]}""")]
+    [InlineData("""{"Actions":[{"Name":"dump","Command":"dump -px"}]}""")]
+    [InlineData("""{"Templates":[{"ChangeMode":"script","ChangeScript":{"Args":["x"],"Timeout":5}}]}""")]
     public void Redact_TakesTheValueOut(string job)
     {
         var (text, count) = Redacted(job, keeps: false);
@@ -40,6 +51,7 @@ public sealed class JobSecretsTests
     [InlineData("""{"Resources":{"SecretsMB":8},"Config":{"port":80,"use_token":true}}""", false)]
     [InlineData("""{"Meta":{"env":"prod","auth":"oidc","Header":"on"},"Services":[{"CanaryMeta":{"env":"test"}}]}""", false)]
     [InlineData("""{"Config":{"labels":[{"env":"prod"}],"mount":[{"volume_options":{"labels":{"auth":"none"}}}]}}""", false)]
+    [InlineData("""{"Meta":{"command":"deploy"},"Config":{"run_for":"5s","exit_code":1,"transcript":"on"}}""", false)]
     public void Redact_LeavesTheJob_IfThereIsNothingToHide(string job, bool keeps) => Assert.Equal((job, 0), Redacted(job, keeps));
 
     [Theory]
@@ -93,7 +105,7 @@ public sealed class JobSecretsTests
     {
         var job = new JsonObject { ["GetterSource"] = sent };
 
-        new JobSecrets(keeps: false).Redact(job);
+        new SeedSecrets(keeps: false).RedactJob(job);
 
         Assert.Equal(shown, (string?)job["GetterSource"]);
     }
@@ -115,8 +127,8 @@ public sealed class JobSecretsTests
     private static (string Text, int Count) Redacted(string json, bool keeps)
     {
         var job = JsonNode.Parse(json)!.AsObject();
-        var secrets = new JobSecrets(keeps);
-        secrets.Redact(job);
+        var secrets = new SeedSecrets(keeps);
+        secrets.RedactJob(job);
         return (job.ToJsonString(), secrets.Redacted);
     }
 }

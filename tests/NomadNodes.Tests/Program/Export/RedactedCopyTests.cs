@@ -1,0 +1,100 @@
+using System.Text.Json;
+using NomadNodes.Tests.Support;
+using static NomadNodes.Tests.Program.Export.Copies;
+using static NomadNodes.Tests.Support.ManualCluster;
+
+namespace NomadNodes.Tests.Program.Export;
+
+/// <summary>An export lacks the secrets of commands and metadata, and its copy still behaves like the original.</summary>
+public sealed class RedactedCopyTests : IAsyncLifetime
+{
+    private const string Cluster = """
+        {"NodePools": [{"Name": "gpu", "Meta": {"api_token": "hush", "owner": "ml"}}],
+         "Namespaces": [{"Name": "shop", "Meta": {"password": "hush"}}],
+         "Fill": true,
+         "Nodes": [
+           {"Name": "a", "Status": "ready", "Meta": {"rack": "r1", "zone_key": "east", "db_password": "hush", "proxy": "http://me:hush@a"}},
+           {"Name": "b", "Status": "ready", "Meta": {"zone_key": "east"}},
+           {"Name": "c", "Status": "ready", "Meta": {"zone_key": "west"}}]}
+        """;
+
+    private const string Job = """
+        {"Job": {"ID": "web", "Constraints": [{"LTarget": "${meta.zone_key}", "Operand": "=", "RTarget": "east"}],
+         "TaskGroups": [{"Name": "g", "Count": 2, "Constraints": [{"Operand": "distinct_hosts"}], "Tasks": [{
+           "Name": "t", "Driver": "docker", "Env": {"PASSWORD": "${meta.db_password}"},
+           "Config": {"image": "nginx", "command": "run hush", "args": ["--password=hush"], "entrypoint": ["db", "-phush"]},
+           "Actions": [{"Name": "dump", "Command": "dump hush", "Args": ["hush"]}],
+           "Templates": [{"EmbeddedTmpl": "x", "DestPath": "local/x", "ChangeMode": "script",
+                          "ChangeScript": {"Command": "reload hush", "Args": ["hush"]}}],
+           "Services": [{"Name": "s", "Checks": [
+             {"Name": "c", "Type": "script", "Command": "cli hush", "Args": ["hush"], "Interval": 10000000000, "Timeout": 1000000000}]}]
+         }]}]}}
+        """;
+
+    private TestServer _server = null!;
+
+    public async Task InitializeAsync()
+    {
+        _server = await ManualCluster.StartAsync("1.11");
+        await LoadAsync(_server, Cluster);
+        await _server.SendOkAsync("PUT", "/v1/jobs", Job);
+        await AdvanceAsync(_server, "1m");
+    }
+
+    public Task DisposeAsync() => _server.DisposeAsync();
+
+    [Fact]
+    public async Task Metadata_LosesTheCredentials_ThatNoJobOfTheSeedRefersTo()
+    {
+        var (seed, _) = await ExportAsync(_server);
+
+        Assert.DoesNotContain("hush", seed);
+        Assert.Equal(
+            ("r1", "east", "redacted", "http://me:redacted@a"),
+            (MetaOfA(seed, "rack"), MetaOfA(seed, "zone_key"), MetaOfA(seed, "db_password"), MetaOfA(seed, "proxy")));
+        Assert.Contains("\"owner\": \"ml\"", seed);
+    }
+
+    [Fact]
+    public async Task MetadataThatWasSetAtRunTime_IsRedacted_WithTheValueThatItHides()
+    {
+        var node = (await _server.SendOkAsync("GET", "/v1/nodes?filter=Name==a"))[0].GetProperty("ID");
+        await _server.SendOkAsync("POST", "/v1/client/metadata", $$"""{"NodeID": "{{node}}", "Meta": {"db_password": "hush too"} }""");
+
+        var (seed, _) = await ExportAsync(_server);
+
+        Assert.Contains("HiddenMeta", seed);
+        Assert.DoesNotContain("hush", seed);
+        await LoadAsync(_server, seed);
+    }
+
+    [Theory]
+    [InlineData("--keep-values", "hush", "east")]
+    [InlineData("--nodes-only", "redacted", "redacted")]
+    public async Task Option_DecidesWhichMetadataStays(string option, string password, string zone)
+    {
+        var (seed, _) = await ExportAsync(_server, option);
+
+        Assert.Equal((password, zone), (MetaOfA(seed, "db_password"), MetaOfA(seed, "zone_key")));
+    }
+
+    [Theory]
+    [InlineData("a", false)]
+    [InlineData("c", true)]
+    public async Task RehearsalOfTheCopy_HasTheSameVerdict(string node, bool passes)
+    {
+        var original = await RehearseAsync(node);
+
+        await LoadAsync(_server, (await ExportAsync(_server, "--allocations")).Seed);
+
+        Assert.Equal((passes, passes), (original, await RehearseAsync(node)));
+        Assert.Equal(["'web' g: 2 running, 0 queued"], await CountsAsync(_server));
+    }
+
+    private static string? MetaOfA(string seed, string key) =>
+        JsonElement.Parse(seed).GetProperty("Nodes")[0].GetProperty("Meta").GetProperty(key).GetString();
+
+    private async Task<bool> RehearseAsync(string node) =>
+        (await _server.SendOkAsync("POST", "/_emulator/rehearse", $$"""{"Filter": "Name == {{node}}"}"""))
+            .GetProperty("Passed").GetBoolean();
+}
