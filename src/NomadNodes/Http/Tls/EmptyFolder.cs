@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.Versioning;
-using System.Security.AccessControl;
-using System.Security.Principal;
 using System.Text;
 using NomadNodes.Storage;
 
@@ -90,7 +87,7 @@ internal static class EmptyFolder
         foreach (var (name, text, isSecret) in files)
         {
             var path = Path.Combine(draft, name);
-            using var file = isSecret ? CreateSecret(path) : File.Create(path);
+            using var file = isSecret ? OwnerOnly.OpenSecret(path, FileMode.CreateNew, FileShare.None) : File.Create(path);
             file.Write(Encoding.UTF8.GetBytes(text));
         }
     }
@@ -108,20 +105,6 @@ internal static class EmptyFolder
         }
 
         Directory.Delete(draft, recursive: true);
-    }
-
-    private static FileStream CreateSecret(string path) =>
-        OperatingSystem.IsWindows() ? CreateForCurrentUser(path) : OwnerOnly.OpenFile(path, FileMode.CreateNew, FileShare.None);
-
-    [SupportedOSPlatform("windows")]
-    private static FileStream CreateForCurrentUser(string path)
-    {
-        using var identity = WindowsIdentity.GetCurrent();
-        var security = new FileSecurity();
-        security.SetAccessRuleProtection(isProtected: true, preserveInheritance: false);
-        security.AddAccessRule(new FileSystemAccessRule(identity.User!, FileSystemRights.FullControl, AccessControlType.Allow));
-        return new FileInfo(path).Create(
-            FileMode.CreateNew, FileSystemRights.Write | FileSystemRights.Synchronize, FileShare.None, 1, FileOptions.None, security);
     }
 }
 

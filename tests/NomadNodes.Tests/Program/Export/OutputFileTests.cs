@@ -30,15 +30,24 @@ public sealed class OutputFileTests : IDisposable
     [UnsupportedOSPlatform("windows")]
     public async Task EarlierFile_KeepsItsModeAndItsLink()
     {
-        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        const UnixFileMode Shared = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
         await File.WriteAllTextAsync(Seed, "earlier");
-        File.SetUnixFileMode(Seed, Private);
+        File.SetUnixFileMode(Seed, Shared);
         var link = File.CreateSymbolicLink(Path.Combine(_folder.Path, "link.json"), "seed.json");
 
         await OutputFile.WriteAsync(link.FullName, writer => writer.WriteAsync("later"));
 
         Assert.Equal("later", await File.ReadAllTextAsync(Seed));
-        Assert.Equal(Private, File.GetUnixFileMode(Seed));
+        Assert.Equal(Shared, File.GetUnixFileMode(Seed));
+    }
+
+    [SystemFact(Needs.FileModes)]
+    [UnsupportedOSPlatform("windows")]
+    public async Task NewFile_IsForItsOwnerAlone()
+    {
+        await OutputFile.WriteAsync(Seed, writer => writer.WriteAsync("{}"));
+
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Seed));
     }
 
     [Theory]
