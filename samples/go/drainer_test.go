@@ -149,6 +149,7 @@ func TestNodeIsPurgedIfAFinishedJobKeepsItDisconnected(t *testing.T) {
 	task := nomadtest.Object{"Name": "t", "Driver": "docker", "Config": nomadtest.Object{"image": "report", "run_for": "1s"}}
 	group := nomadtest.Object{"Name": "g", "Disconnect": nomadtest.Object{"LostAfter": time.Minute}, "Tasks": []nomadtest.Object{task}}
 	nomad.RunJobWith("report", 1, nomadtest.Object{"Type": "batch", "TaskGroups": []nomadtest.Object{group}})
+	nomad.Advance(time.Minute)
 
 	nomad.Run(retireOld(newDrainer(nomad)))
 
