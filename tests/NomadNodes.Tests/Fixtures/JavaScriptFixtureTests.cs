@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http;
 using NomadNodes.Tests.Processes;
 using NomadNodes.Tests.Support;
 
@@ -43,6 +44,20 @@ public sealed class JavaScriptFixtureTests
 
         await ServerInContainer.AssertThatFixtureNamesTheCauseAsync(address => Command.RunAsync(
             Command.TestRunnerLimit, directory.Path, [new("NOMAD_EMULATOR_ADDR", address)], "node", "threads.mjs"));
+    }
+
+    [ToolsFact("node")]
+    public async Task OldServer_IsRefused()
+    {
+        using var directory = CopyTests();
+        await using var old = await LanguageFixtureTests.StartMockAsync(
+            context => context.Response.WriteAsync("""{"Version": "0.17.1"}"""));
+
+        var (code, output) = await Command.RunAsync(
+            Command.TestRunnerLimit, directory.Path, [new("NOMAD_EMULATOR_ADDR", old.Urls.Single())], "node", "threads.mjs");
+
+        Assert.Equal(1, code);
+        Assert.Contains("needs NomadNodes 0.18 or later", output, StringComparison.Ordinal);
     }
 
     [ToolsFact("node")]

@@ -163,7 +163,7 @@ public abstract class LanguageFixtureTests : IDisposable
 
     protected async Task RunWithAnOldProgramAsync()
     {
-        await WriteAsync("old/nomadnodes", "#!/bin/sh\necho 'Nomad v2.0.6-dev'\necho 'NomadNodes v0.1.0'\n");
+        await WriteAsync("old/nomadnodes", "#!/bin/sh\necho 'Nomad v2.0.6-dev'\necho 'NomadNodes v0.17.1'\n");
         await Command.RunAsync(Folder, [], "chmod", "+x", "old/nomadnodes");
         var environment = UserEnvironment.WithoutProgram();
         environment["PATH"] = Path.Combine(Folder, "old") + Path.PathSeparator + environment["PATH"];
@@ -176,7 +176,7 @@ public abstract class LanguageFixtureTests : IDisposable
 
     protected async Task RunWithAnOldServerAsync()
     {
-        await using var old = await StartMockAsync(context => context.Response.WriteAsync("""{"Status": "ok", "Version": "0.1.0"}"""));
+        await using var old = await StartMockAsync(context => context.Response.WriteAsync("""{"Status": "ok", "Version": "0.17.1"}"""));
         var environment = UserEnvironment.WithProgram();
         environment["NOMAD_ADDR"] = old.Urls.Single();
 
