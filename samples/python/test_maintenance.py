@@ -1,8 +1,8 @@
 """Tests maintenance.py: pytest"""
 
 import pytest
-from pytest_nomadnodes import Clutter
 from maintenance import Nomad
+from pytest_nomadnodes import Clutter
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ public sealed class FixturePackageTests
     private const string Plugin = "fixtures/python/pytest_nomadnodes/version.py";
     private const string Module = "fixtures/go/nomadtest/nomadtest.go";
     private const string NpmPackage = "fixtures/javascript/package.json";
-    private const string Advice = "is out of date. Edit only the files in fixtures/, and run build/renew-fixtures.sh.";
+    private const string Advice = "is out of date. Run build/renew-fixtures.sh.";
 
     [Theory]
     [InlineData("fixtures/python/pyproject.toml", "version")]

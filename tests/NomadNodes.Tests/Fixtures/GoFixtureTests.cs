@@ -52,7 +52,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     protected override async Task RunEarlyReadersAsync(Dictionary<string, string> environment)
     {
         await WriteAsync("go.mod", "module drain\n\ngo 1.19\n");
-        await CopyFixtureAsync("nomadtest");
+        TestData.CopyGoFixtureTo(Path.Combine(Folder, "nomadtest"));
         TestData.CopyTo(Folder, "go/early");
 
         var (code, output) = await Command.RunAsync(Command.TestRunnerLimit, Folder, environment, GoTest);
@@ -64,7 +64,7 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     protected override async Task<(int Code, string Output)> RunAsync(Dictionary<string, string> environment, params string[] prefix)
     {
         await WriteAsync("go.mod", "module nomadtest\n\ngo 1.19\n");
-        await CopyFixtureAsync(".");
+        TestData.CopyGoFixtureTo(Folder);
         TestData.CopyTo(Folder, "go/fixture");
         return await Command.RunAsync(Command.TestRunnerLimit, Folder, environment, [.. prefix, .. GoTest]);
     }
@@ -80,13 +80,5 @@ public sealed class GoFixtureTests : LanguageFixtureTests
             "PASS: TestWaitForThreads",
         ];
         Assert.True(verdicts.All(verdict => output.Contains(verdict, StringComparison.Ordinal)), output);
-    }
-
-    private async Task CopyFixtureAsync(string folder)
-    {
-        foreach (var file in Directory.GetFiles(Repository.PathOf("fixtures", "go", "nomadtest"), "*.go"))
-        {
-            await WriteAsync(Path.Combine(folder, Path.GetFileName(file)), await File.ReadAllTextAsync(file));
-        }
     }
 }

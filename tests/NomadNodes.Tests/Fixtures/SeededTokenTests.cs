@@ -20,10 +20,7 @@ public sealed class SeededTokenTests : IDisposable
     public async Task Go()
     {
         await File.WriteAllTextAsync(Path.Combine(_directory.Path, "go.mod"), "module nomadtest\n\ngo 1.19\n");
-        foreach (var file in Directory.GetFiles(Repository.PathOf("fixtures", "go", "nomadtest"), "*.go"))
-        {
-            File.Copy(file, Path.Combine(_directory.Path, Path.GetFileName(file)));
-        }
+        TestData.CopyGoFixtureTo(_directory.Path);
 
         await AssertPassesAsync("go", "test", "-count=1", "-vet=off");
     }

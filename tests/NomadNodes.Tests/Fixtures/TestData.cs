@@ -6,9 +6,12 @@ namespace NomadNodes.Tests.Fixtures;
 internal static class TestData
 {
     /// <param name="name">A folder of the test data, as in <c>go/early</c>.</param>
-    public static void CopyTo(string folder, string name)
+    public static void CopyTo(string folder, string name) => Copy(Repository.PathOf("tests", "fixtures", "testdata", name), folder);
+
+    public static void CopyGoFixtureTo(string folder) => Copy(Repository.PathOf("fixtures", "go", "nomadtest"), folder);
+
+    private static void Copy(string source, string folder)
     {
-        var source = Repository.PathOf("tests", "fixtures", "testdata", name);
         foreach (var file in Directory.EnumerateFiles(source, "*", SearchOption.AllDirectories))
         {
             var copy = Path.Combine(folder, Path.GetRelativePath(source, file));

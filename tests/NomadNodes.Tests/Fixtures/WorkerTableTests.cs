@@ -25,12 +25,7 @@ public sealed class WorkerTableTests
     public async Task OnlyTheWrongWorkersFail()
     {
         using var directory = new AgentDirectory();
-        Directory.CreateDirectory(Path.Combine(directory.Path, "nomadtest"));
-        foreach (var file in Directory.GetFiles(Repository.PathOf("fixtures", "go", "nomadtest"), "*.go"))
-        {
-            File.Copy(file, Path.Combine(directory.Path, "nomadtest", Path.GetFileName(file)));
-        }
-
+        TestData.CopyGoFixtureTo(Path.Combine(directory.Path, "nomadtest"));
         File.Copy(Repository.PathOf("samples/python/conftest.py"), Path.Combine(directory.Path, "conftest.py"));
         TestData.CopyTo(directory.Path, "workers");
         await File.WriteAllTextAsync(Path.Combine(directory.Path, "go.mod"), "module backup\n\ngo 1.19\n");
