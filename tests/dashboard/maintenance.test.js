@@ -57,7 +57,7 @@ withPage("a drain that ends while the dialog is open is not forced", async (page
   await click(page.getByRole("dialog"), "Force");
 
   await page.getByRole("alert").getByText("The drain has already ended.").waitFor();
-  assert.equal((await server.send("GET", `/v1/node/${NodeID}`)).DrainStrategy, null);
+  assert.equal((await server.send("GET", `/v1/node/${NodeID}`)).DrainStrategy ?? null, null);
 });
 
 withPage("scaling changes only the edited counts of the newest version", async (page, server) => {

@@ -55,3 +55,27 @@ export const click = (within, name) => within.getByRole("button", { name, exact:
 export const main = page => page.getByRole("main");
 
 export const tab = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
+
+/** Registers ready nodes, and returns their IDs. */
+export async function addNodes(server, ...nodes) {
+  const Nodes = nodes.map(node => ({ Status: "ready", ...typeof node === "string" ? { Name: node } : node }));
+  return (await server.send("PUT", "/_emulator/nodes", { Nodes, Fill: true })).Nodes.map(node => node.ID);
+}
+
+/** Loads the page again at an address such as jobs?job=…, so that it has the present state. */
+export async function visit(page, server, address) {
+  await page.goto("about:blank");
+  await page.goto(`${server.address}/_emulator/ui/#${address}`);
+  await page.getByLabel("Nodes by state").getByText(/\d \w+|no nodes/).first().waitFor();
+}
+
+/** Holds back the page's requests to a URL until the returned function is called. */
+export async function hold(page, url) {
+  let release;
+  const released = new Promise(done => release = done);
+  await page.route(url, async route => {
+    await released;
+    await route.continue();
+  });
+  return release;
+}

@@ -11,7 +11,7 @@ export const clientAddress = cluster ? `${location.protocol}//${cluster}.localho
 
 /**
  * Sends a request. It does not appear in the request journal, and no fault applies to it.
- * By default, a denied request fails, and the page asks for a token.
+ * By default, a denied request fails, and the page asks for a token. The `cause` of an error is the status of the response.
  * @param {string} path @param {Options} [options] @returns {Promise<Response>}
  */
 export async function request(path, options = {}) {
@@ -24,7 +24,7 @@ export async function request(path, options = {}) {
     if (token) headers[name] = token;
   }
 
-  const response = await fetch(path, { method, headers, signal, body: body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body) });
+  const response = await fetch(path, { method, headers, signal, body: body === undefined || body instanceof File ? body : textOf(body) });
   if (response.ok) return response;
   const text = await response.text();
   if (response.status === 403 && ifDenied !== "fail") {
@@ -35,8 +35,11 @@ export async function request(path, options = {}) {
     if (ifDenied === "ask and repeat" && await entered) return request(path, options);
   }
 
-  throw new Error(messageOf(text) || `${response.status} ${response.statusText}`);
+  throw new Error(messageOf(text) || `${response.status} ${response.statusText}`, { cause: response.status });
 }
+
+/** @param {unknown} body */
+const textOf = body => typeof body === "string" ? body : JSON.stringify(body);
 
 /** The JSON of a response. @param {string} path @param {Options} [options] */
 export const json = async (path, options) => (await request(path, options)).json();
@@ -116,6 +119,7 @@ export function curl(method, path, body) {
   const header = tokenHeaderOf(path);
   const variable = header === aclHeader ? "NOMAD_TOKEN" : "NOMADNODES_Control__Token";
   if (sessionStorage.getItem(header)) parts.push("-H", `"${header}: $${variable}"`);
-  if (body !== undefined) parts.push("-d", quote(typeof body === "string" ? body : JSON.stringify(body)));
+  if (body instanceof File) parts.push("--data-binary", quote(`@${body.name}`));
+  else if (body !== undefined) parts.push("-d", quote(textOf(body)));
   return parts.join(" ");
 }

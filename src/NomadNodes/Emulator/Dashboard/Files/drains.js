@@ -1,24 +1,18 @@
 // @ts-check
 // <nn-drains>: every draining node, what is left on it, and the time until its deadline.
-import { act, actOnAll, announce, curl, json } from "./api.js";
+import { act, actOnAll } from "./api.js";
 import { set } from "./address.js";
+import { advanceUntilDrained } from "./advance.js";
 import { confirm } from "./dialog.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { forceDrain } from "./node-forms.js";
-import { durationText, nanoseconds, plural } from "./text.js";
+import { namesOf } from "./node-names.js";
+import { durationText, plural } from "./text.js";
 
 /** @typedef {import("./feed.js").Drain} Drain */
 
-const mostSteps = 500;
 const mostRows = 200;
-
-export const drainForm = () => html`
-  <label>Deadline <input name="Deadline" value="1h" pattern="(\\d+(\\.\\d+)?(ms|h|m|s))*" placeholder="none" title="A duration such as 30m or 1h30m; empty for no deadline" autofocus></label>
-  <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`;
-
-/** The body of a drain request. @param {Record<string, string>} form */
-export const drainOf = form => ({ DrainSpec: { Deadline: nanoseconds(form.Deadline) ?? 0, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" } });
 
 /** An allocation has moved when its replacement runs; until then it is only stopped. @param {Drain} drain */
 export function progressOf(drain) {
@@ -61,21 +55,7 @@ customElements.define("nn-drains", class extends HTMLElement {
   async #advance() {
     this.#isAdvancing = true;
     this.#show();
-    const path = "/_emulator/clock/advance";
-    const start = clusterTime().getTime();
-    let reached = start;
-    try {
-      for (let step = 0; step < mostSteps && model.drains.length > 0; step++) {
-        const { Now, Index } = await json(path, { method: "POST", body: { To: "next" } });
-        reached = Date.parse(Now);
-        // The feed reports the changes a moment later.
-        if (Index > model.index) await new Promise(done => setTimeout(done, 120));
-      }
-      announce([curl("POST", path, { By: `${Math.max(0, reached - start) / 1000}s` })]);
-    } catch (error) {
-      announce([curl("POST", path, { To: "next" })], error);
-    }
-
+    await advanceUntilDrained();
     this.#isAdvancing = false;
     this.#show();
   }
@@ -83,8 +63,10 @@ customElements.define("nn-drains", class extends HTMLElement {
 
 /** @param {Drain[]} drains */
 async function stopAll(drains) {
-  if (!await confirm("Stop all drains", `Stops ${plural(drains.length, "drain")}, and makes the nodes eligible.`, "Stop")) return;
-  await actOnAll(drains, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]);
+  if (!await confirm("Stop all drains", `Stops ${plural(drains.length, "drain")}, and makes the nodes eligible: ${namesOf(drains)}.`, "Stop")) return;
+  // The request would also make a node eligible whose drain has completed since the question.
+  const open = new Set(model.drains.map(drain => drain.ID));
+  await actOnAll(drains.filter(drain => open.has(drain.ID)), ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]);
 }
 
 /** @param {Drain} drain */

@@ -5,7 +5,7 @@ import { get, onAddress, panel, set } from "./address.js";
 import { confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { plural } from "./text.js";
+import { listText, plural } from "./text.js";
 
 const effects = /** @type {Record<string, (form: Record<string, string>) => object>} */ ({
   status: form => ({ Status: Number(form.Status || 503) }),
@@ -92,7 +92,7 @@ customElements.define("nn-faults", class extends HTMLElement {
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;
       if (button?.dataset.do === "remove") await confirm(`Remove ${button.value}`, "Removes 1 fault rule.", "Remove", () => act("DELETE", `/_emulator/faults/${encodeURIComponent(button.value)}`));
-      if (button?.dataset.do === "clear") await confirm("Remove all fault rules", `Removes ${plural(model.faults.length, "fault rule")}.`, "Remove", () => act("DELETE", "/_emulator/faults"));
+      if (button?.dataset.do === "clear") await confirm("Remove all fault rules", `Removes ${plural(model.faults.length, "fault rule")}: ${listText(model.faults.map(rule => rule.Name))}.`, "Remove", () => act("DELETE", "/_emulator/faults"));
     });
     on(["faults"], () => this.#show());
   }

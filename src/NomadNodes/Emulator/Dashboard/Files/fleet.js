@@ -2,13 +2,11 @@
 // <nn-fleet>: a square for each node, in groups; filters; actions on the selected nodes.
 import { actOnAll } from "./api.js";
 import { get, onAddress, set } from "./address.js";
-import { ask } from "./dialog.js";
-import { drainForm, drainOf } from "./drains.js";
 import { model, on } from "./feed.js";
 import { cellFor, Grid, stateOf } from "./grid.js";
 import { states } from "./header.js";
 import { html, render } from "./html.js";
-import { addNodes, confirmDown, confirmRemoval } from "./node-forms.js";
+import { addNodes, askDrain, confirmDown, confirmRemoval } from "./node-forms.js";
 import { findPools } from "./pools.js";
 import { rehearse } from "./rehearse.js";
 import { stateFilter } from "./state-filter.js";
@@ -232,8 +230,10 @@ customElements.define("nn-fleet", class extends HTMLElement {
   #showSelection() {
     const nodes = this.#selectedNodes;
     const count = nodes.length;
+    const hidden = count - nodes.filter(readFilter()).length;
     render(this.#part(".selection"), html`${count > 0 && html`
-      <b>${plural(count, "node")} selected</b> <button class="primary" data-do="drain" data-key="drain">Drain…</button>
+      <b>${plural(count, "node")} selected</b>${hidden > 0 && html`<span class="badge">${hidden.toLocaleString("en")} hidden by the filter</span>`}
+      <button class="primary" data-do="drain" data-key="drain">Drain…</button>
       ${Object.entries(actions).map(([name, { text, fits }]) => nodes.some(fits) && html`<button data-action="${name}" data-key="${name}">${text}</button>`)}
       <button data-do="rehearse" data-key="rehearse">Rehearse drain…</button><button data-do="none" data-key="none">Clear selection</button>`}`);
   }
@@ -290,7 +290,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
 
   /** @param {string} what */
   async #do(what) {
-    const selected = this.#selectedNodes.map(node => node.ID);
+    const selected = this.#selectedNodes;
     switch (what) {
       case "more": this.#rows += rowsAtOnce; this.#showList(); break;
       case "select": this.#select(this.#shown); break;
@@ -298,8 +298,8 @@ customElements.define("nn-fleet", class extends HTMLElement {
       case "clear": set({ find: "", ...Object.fromEntries(facetNames.map(facet => [facet, ""])) }); break;
       case "rehearse": await rehearse(selected.length > 0 ? { Nodes: selected } : { Filter: expression() }); break;
       case "drain": {
-        const form = await ask(`Drain ${plural(selected.length, "node")}`, drainForm(), "Drain");
-        if (form) await actOnAll(selected, id => ["PUT", `/v1/node/${id}/drain`, drainOf(form)]);
+        const body = await askDrain(selected);
+        if (body) await actOnAll(selected, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, body]);
         break;
       }
       case "add": await addNodes(get("NodePool") || "default"); break;

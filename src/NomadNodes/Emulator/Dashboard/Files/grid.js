@@ -40,7 +40,8 @@ export class Grid extends HTMLElement {
   #cell = { ...tile, isTile: true };
   #columns = 1;
   #focused = -1;
-  #last = -1;
+  /** The ID of the node at which a range begins. */
+  #last = "";
   #showsLoad = false;
   /** Where the mouse was pressed. @type {Place | null} */
   #start = null;
@@ -199,8 +200,9 @@ export class Grid extends HTMLElement {
   #choose(i, keys) {
     const node = this.#nodes[i];
     if (!node) return;
-    const range = keys.shiftKey && this.#last >= 0 ? this.#nodes.slice(Math.min(i, this.#last), Math.max(i, this.#last) + 1) : undefined;
-    this.#last = i;
+    const last = this.#places.get(this.#last);
+    const range = keys.shiftKey && last !== undefined ? this.#nodes.slice(Math.min(i, last), Math.max(i, last) + 1) : undefined;
+    this.#last = node.ID;
     this.#tell(node, range, keys.ctrlKey || keys.metaKey || keys.shiftKey);
   }
 

@@ -1,12 +1,15 @@
 // @ts-check
-// The dialogs that add and reboot nodes, and the questions before nodes or their allocations are lost.
+// The dialogs that add, drain and reboot nodes, and the questions before nodes or their allocations are lost.
 import { act, json } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html } from "./html.js";
-import { plural } from "./text.js";
+import { namesOf, titleOf } from "./node-names.js";
+import { nanoseconds, plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
+
+const durationPattern = "(\\d+(\\.\\d+)?(ms|h|m|s))*";
 
 /** @param {string} pool The pool that the form proposes. @returns {Promise<void>} */
 export async function addNodes(pool) {
@@ -28,18 +31,28 @@ export async function addNodes(pool) {
     }));
 }
 
+/** @param {FeedNode[]} nodes @returns {Promise<object | null>} The body of the drain request. */
+export async function askDrain(nodes) {
+  const form = await ask(`Drain ${titleOf(nodes)}`, html`<p>Drains ${namesOf(nodes)}, with ${allocationsOn(nodes)}.</p>
+    <label>Deadline <input name="Deadline" value="1h" pattern="${durationPattern}" placeholder="none"
+      title="A duration such as 30m or 1h30m; empty for no deadline" autofocus></label>
+    <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Drain");
+  return form && { DrainSpec: { Deadline: nanoseconds(form.Deadline) ?? 0, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" } };
+}
+
 /** @param {FeedNode[]} nodes @returns {Promise<{JoinAfter?: string, ReadyAfter?: string} | null>} The body of the reboot call. */
 export async function askReboot(nodes) {
-  const form = await ask(`Reboot ${nameOf(nodes)}`, html`
+  const form = await ask(`Reboot ${titleOf(nodes)}`, html`
     <p>Ends the tasks of ${allocationsOn(nodes)}. A machine that is off for longer than its heartbeat's TTL loses its allocations.</p>
     <label>Join after ${durationInput("JoinAfter", "90s")}</label>
     <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Reboot");
-  return form && { JoinAfter: form.JoinAfter || undefined, ReadyAfter: form.ReadyAfter || undefined };
+  return form && { JoinAfter: form.JoinAfter || "0s", ReadyAfter: form.ReadyAfter || undefined };
 }
 
 /** @param {string} name @param {string} [value] */
 const durationInput = (name, value = "") =>
-  html`<input name="${name}" value="${value}" pattern="(\\d+(\\.\\d+)?(ms|h|m|s))*" placeholder="at once" title="A duration such as 90s or 2m">`;
+  html`<input name="${name}" value="${value}" pattern="${durationPattern}" placeholder="at once"
+    title="A duration such as 90s or 2m; empty for no wait">`;
 
 /** @param {string} name @param {number} count @returns {string[]} */
 function namesFor(name, count) {
@@ -54,20 +67,17 @@ function namesFor(name, count) {
 }
 
 /** @param {FeedNode[]} nodes @returns {string} */
-const nameOf = nodes => nodes.length === 1 ? nodes[0].Name : plural(nodes.length, "node");
-
-/** @param {FeedNode[]} nodes @returns {string} */
 const allocationsOn = nodes => plural(nodes.reduce((sum, node) => sum + node.Allocs, 0), "allocation");
 
 /** @param {FeedNode[]} nodes @param {string} verb @returns {Promise<boolean>} */
 export const confirmRemoval = (nodes, verb) => confirm(
-  `${verb} ${nameOf(nodes)}`,
-  `Removes ${plural(nodes.length, "node")} with ${allocationsOn(nodes)} from the cluster.`,
+  `${verb} ${titleOf(nodes)}`,
+  `Removes ${plural(nodes.length, "node")} with ${allocationsOn(nodes)} from the cluster: ${namesOf(nodes)}.`,
   verb);
 
 /** Asks only if allocations are lost: a node itself can be set ready again. @param {FeedNode[]} nodes @returns {Promise<boolean>} */
 export const confirmDown = async nodes => nodes.every(node => node.Allocs === 0)
-  || confirm(`Take down ${nameOf(nodes)}`, `The cluster loses ${allocationsOn(nodes)} on ${plural(nodes.length, "node")}.`, "Take down");
+  || confirm(`Take down ${titleOf(nodes)}`, `The cluster loses ${allocationsOn(nodes)} on ${namesOf(nodes)}.`, "Take down");
 
 /** @param {string} id A draining node. @returns {Promise<void>} */
 export async function forceDrain(id) {
@@ -79,5 +89,5 @@ export async function forceDrain(id) {
     if (!DrainStrategy) throw new Error("The drain has already ended.");
     return act("PUT", `/v1/node/${id}/drain`, { DrainSpec: { Deadline: -1, IgnoreSystemJobs: DrainStrategy.IgnoreSystemJobs } });
   };
-  await confirm(`Force the drain of ${drain?.Name ?? "this node"}`, text, "Force", force);
+  await confirm(`Force the drain of ${drain ? namesOf([drain]) : id}`, text, "Force", force);
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // The dialogs that create, edit and delete a node pool. The server validates; its errors appear in the dialog.
-import { act, readForAction } from "./api.js";
+import { act, json, readForAction } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html } from "./html.js";
@@ -15,6 +15,10 @@ import { plural } from "./text.js";
  * @property {Scheduler | null} [SchedulerConfiguration]
  */
 
+/** @typedef {Map<string, string>} Values What the form can change, with one entry for each key of the metadata. */
+
+const metaPrefix = "Meta.";
+
 /** @param {string} name @returns {string} */
 const pathOf = name => `/v1/node/pool/${encodeURIComponent(name)}`;
 
@@ -24,7 +28,7 @@ export async function createPool() {
   await ask("Create a node pool", fields, "Create", async form => {
     // Nomad has one request for both, and would replace the pool.
     if (model.pools.some(pool => pool.Name === form.Name)) throw new Error(`The pool ${form.Name} exists. Edit it, or use another name.`);
-    return act("PUT", "/v1/node/pools", bodyOf(form.Name, form, {}));
+    return act("PUT", "/v1/node/pools", bodyOf(form.Name, valuesOfForm(form), {}));
   });
 }
 
@@ -34,8 +38,34 @@ export async function editPool(name) {
   if (!response) return;
   /** @type {ApiPool} */
   const pool = await response.json();
-  await ask(`Edit ${name}`, fieldsOf(pool), "Save", async form => act("PUT", pathOf(name), bodyOf(name, form, pool)));
+  const opened = valuesOf(pool);
+  let seen = opened;
+  // A write replaces the whole pool, so the edits are applied to its newest version.
+  await ask(`Edit ${name}`, fieldsOf(pool), "Save", async form => {
+    const typed = valuesOfForm(form);
+    const newest = await readAgain(name);
+    const values = valuesOf(newest);
+    const edited = [...new Set([...opened.keys(), ...typed.keys()])].filter(key => typed.get(key) !== opened.get(key));
+    const conflicts = edited.filter(key => values.get(key) !== seen.get(key) && values.get(key) !== typed.get(key));
+    seen = new Map(values);
+    if (conflicts.length > 0) {
+      const changes = conflicts.map(key => `${key} is ${values.has(key) ? `“${values.get(key)}”` : "not set"}`).join(", ");
+      throw new Error(`Another client has changed this pool: ${changes}. Save again to replace that with your input.`);
+    }
+
+    for (const key of edited) {
+      const value = typed.get(key);
+      if (value === undefined) values.delete(key);
+      else values.set(key, value);
+    }
+    return act("PUT", pathOf(name), bodyOf(name, values, newest));
+  });
 }
+
+/** @param {string} name @returns {Promise<ApiPool>} */
+const readAgain = name => json(pathOf(name)).catch(error => {
+  throw error.cause === 404 ? new Error(`Another client has deleted the pool ${name}. Cancel, and create it again if you need it.`) : error;
+});
 
 /** @param {string} name @returns {Promise<void>} */
 export async function deletePool(name) {
@@ -79,20 +109,38 @@ function readPair(line) {
 }
 
 /**
- * A write replaces the whole pool, so the body keeps each field that the form does not show.
- * @param {string} name @param {Record<string, string>} form @param {ApiPool} before @returns {object}
+ * @param {Record<string, string | undefined>} settings @param {[string, string][]} meta
+ * @returns {Values}
  */
-function bodyOf(name, form, before) {
-  const meta = form.Meta.split("\n").map(line => line.trim()).filter(Boolean).map(readPair);
+const valuesFrom = (settings, meta) => new Map([
+  .../** @type {[string, string][]} */ (Object.entries(settings).filter(([, value]) => value)),
+  ...meta.map(([key, value]) => /** @type {[string, string]} */ ([metaPrefix + key, value])),
+]);
+
+/** @param {ApiPool} pool @returns {Values} */
+const valuesOf = ({ Description, Meta, SchedulerConfiguration: scheduler }) => valuesFrom(
+  { Description, Algorithm: scheduler?.SchedulerAlgorithm, Oversubscription: scheduler?.MemoryOversubscriptionEnabled?.toString() },
+  Object.entries(Meta ?? {}));
+
+/** @param {Record<string, string>} form @returns {Values} */
+const valuesOfForm = ({ Description, Algorithm, Oversubscription, Meta }) =>
+  valuesFrom({ Description, Algorithm, Oversubscription }, Meta.split("\n").map(line => line.trim()).filter(Boolean).map(readPair));
+
+/**
+ * The body keeps each field that the form does not show.
+ * @param {string} name @param {Values} values @param {ApiPool} before @returns {object}
+ */
+function bodyOf(name, values, before) {
+  const meta = [...values].filter(([key]) => key.startsWith(metaPrefix)).map(([key, value]) => [key.slice(metaPrefix.length), value]);
   const scheduler = {
     ...before.SchedulerConfiguration,
-    SchedulerAlgorithm: form.Algorithm || undefined,
-    MemoryOversubscriptionEnabled: form.Oversubscription ? form.Oversubscription === "true" : undefined,
+    SchedulerAlgorithm: values.get("Algorithm"),
+    MemoryOversubscriptionEnabled: values.has("Oversubscription") ? values.get("Oversubscription") === "true" : undefined,
   };
   return {
     ...before,
     Name: name,
-    Description: form.Description || undefined,
+    Description: values.get("Description"),
     Meta: meta.length > 0 ? Object.fromEntries(meta) : undefined,
     SchedulerConfiguration: Object.values(scheduler).some(value => value !== undefined) ? scheduler : undefined,
     // The server sets these fields.

@@ -3,6 +3,7 @@
 import { act } from "./api.js";
 import { ask, show } from "./dialog.js";
 import { html } from "./html.js";
+import { namesOf } from "./node-names.js";
 import { durationText, nanoseconds, plural } from "./text.js";
 
 /** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Lost: number, Reason: string, Judged: boolean, StaysBelow: boolean}} GroupReport */
@@ -11,14 +12,14 @@ import { durationText, nanoseconds, plural } from "./text.js";
 
 const mostRows = 40;
 
-/** @param {{Nodes?: string[], Filter?: string}} selection */
+/** @param {{Nodes?: import("./feed.js").FeedNode[], Filter?: string}} selection */
 export async function rehearse(selection) {
   const report = await ask("Rehearse a drain", html`
     <p>Drains the nodes in a copy of this cluster, and reports at once what happens to the jobs. The cluster itself does not change.</p>
-    ${selection.Nodes ? html`<p><b>${plural(selection.Nodes.length, "selected node")}</b></p>` : html`<label>Nodes that match <input name="Filter" value="${selection.Filter}" placeholder='NodeClass == "old"' required autofocus></label>`}
+    ${selection.Nodes ? html`<p><b>${plural(selection.Nodes.length, "selected node")}:</b> ${namesOf(selection.Nodes)}</p>` : html`<label>Nodes that match <input name="Filter" value="${selection.Filter}" placeholder='NodeClass == "old"' required autofocus></label>`}
     <label>Deadline <input name="Deadline" value="1h" required></label>
     <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Rehearse", form =>
-    act("POST", "/_emulator/rehearse", { ...selection.Nodes ? selection : { Filter: form.Filter }, Deadline: form.Deadline, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" }));
+    act("POST", "/_emulator/rehearse", { ...selection.Nodes ? { Nodes: selection.Nodes.map(node => node.ID) } : { Filter: form.Filter }, Deadline: form.Deadline, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" }));
   if (report) show("Rehearsal", view(report));
 }
 

@@ -3,6 +3,7 @@
 import { act, announce, cluster, curl, readForAction, request } from "./api.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
+import { describeFile } from "./file-content.js";
 import { html, render } from "./html.js";
 import { lossText, newSnapshotName, onSeeds, reset, restore, seeds, seedsError } from "./restore.js";
 import { plural } from "./text.js";
@@ -17,7 +18,8 @@ customElements.define("nn-state", class extends HTMLElement {
     this.addEventListener("change", async ({ target }) => {
       const file = target instanceof HTMLInputElement && target.files?.[0];
       if (!file) return;
-      await confirm(`Upload ${file.name}`, lossText(), "Upload", async () => act("PUT", "/_emulator/state", await file.text()));
+      const question = html`<p>${describeFile(await file.text())}</p><p class="loss">${lossText()}</p>`;
+      await ask(`Upload ${file.name}`, question, "Upload", () => act("PUT", "/_emulator/state", file));
       target.value = "";
     });
   }

@@ -1,8 +1,15 @@
 // @ts-check
-// Numbers, times, durations and queries as people read and write them.
+// Numbers, names, times, durations and queries as people read and write them.
 
 /** @param {number} count @param {string} one @param {string} [many] */
 export const plural = (count, one, many = `${one}s`) => `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
+
+/** Names with commas between them, and the number of those that do not fit. @param {string[]} names @param {number} [most] */
+export const listText = (names, most = 50) =>
+  names.slice(0, most).join(", ") + (names.length > most ? ` and ${(names.length - most).toLocaleString("en")} more` : "");
+
+/** Sorts web-2 before web-10. */
+export const compareNames = new Intl.Collator("en", { numeric: true }).compare;
 
 /** @param {number} megabytes */
 export const sizeText = megabytes => megabytes >= 1024 ? `${rounded(megabytes / 1024)} GB` : `${megabytes} MB`;
