@@ -19,7 +19,8 @@ withPage("a job below its count is red, and one that is done or stopped is not",
   const colourOf = name => count(name).evaluate(text => text.ownerDocument.defaultView.getComputedStyle(text).color);
   assert.equal(await colourOf("short"), "rgb(180, 35, 24)");
   await main(page).getByText("short: 0 of 2 placed; no eligible node").waitFor();
-  for (const name of ["web", "done", "stopped"]) assert.equal(await colourOf(name), "rgb(27, 31, 35)");
+  assert.equal(await colourOf("web"), "rgb(27, 31, 35)");
+  for (const name of ["done", "stopped"]) assert.equal(await main(page).getByRole("row", { name }).locator(".failed").count(), 0);
 });
 
 withPage("the history shows drains, their cause, and the groups that fell short", async (page, server) => {

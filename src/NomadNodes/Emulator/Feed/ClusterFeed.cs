@@ -43,6 +43,7 @@ internal sealed class ClusterFeed(
         var (jobs, removedJobs) = _jobs.Read(state);
         var (requests, firstRequest) = _requests.Read();
         var mode = current.Value;
+        var rules = faults.List();
         var line = new FeedLine
         {
             Cluster = IfChanged(
@@ -64,10 +65,11 @@ internal sealed class ClusterFeed(
             RemovedJobs = OrNull(removedJobs),
             Requests = OrNull(requests),
             FirstRequest = firstRequest,
-            UnknownRequests = IfChanged("unknown", counters.Unknown.ToDictionary()),
+            UnknownRequests = IfChanged("unknown", counters.RecentUnknown.ToDictionary()),
             Warnings = IfChanged("warnings", warnings.Warnings.Read()),
             Hints = IfChanged("hints", warnings.Hints.Read()),
-            Faults = IfChanged("faults", faults.List().Select(FaultView.Of).ToList()),
+            Faults = IfChanged("faults", rules.Select(FaultView.Of).ToList()),
+            SpentFaults = IfChanged("spent", rules.Where(count => count.IsSpent).Select(count => count.Rule.Name).ToList()),
             Condition = IfChanged("condition", condition.Label ?? ""),
             Snapshots = IfChanged("snapshots", snapshots.All.Select(saved => new FeedSnapshot(saved.Name, saved.State.Index)).ToList()),
             Clusters = IfChanged("clusters", clusters.Names.ToList()),

@@ -18,8 +18,8 @@ internal static class FeedDocs
             * The `State` of a node is its status. For a `ready` node, it can also be `ineligible` or `draining`.
             * `Booting` has the `Count` of the machines that have not joined yet, and lists the `Next` 20 of them.
             * `RemovedNodes` and `RemovedJobs` name the objects that were removed.
-            * `Pools`, `Drains`, `Warnings`, `Hints`, `Faults`, `Condition`, `Snapshots` and `Clusters` are always complete if a line has
-              them.
+            * `Pools`, `Drains`, `Warnings`, `Hints`, `Faults`, `SpentFaults`, `Condition`, `Snapshots` and `Clusters` are always complete
+              if a line has them.
             * In a drain, `Moved` counts the allocations that have left the node, and `Replaced` counts those of them that run on another
               node. `Remaining` counts the allocations that are still on the node.
             * `WaitsFor` explains why a drain or a job is waiting.

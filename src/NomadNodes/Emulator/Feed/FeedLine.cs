@@ -37,7 +37,7 @@ internal sealed record FeedLine
     /// <summary>The lowest Sequence that the journal still has.</summary>
     public long? FirstRequest { get; init; }
 
-    /// <summary>The paths under /v1 that clients requested and the server does not have, with the number of requests.</summary>
+    /// <summary>The number of requests for each path under /v1 that the server does not have, since the journal was cleared.</summary>
     public IReadOnlyDictionary<string, long>? UnknownRequests { get; init; }
 
     /// <summary>All warnings, as GET /_emulator/warnings returns them.</summary>
@@ -48,6 +48,9 @@ internal sealed record FeedLine
 
     /// <summary>All fault rules, as GET /_emulator/faults returns them.</summary>
     public IReadOnlyList<FaultView>? Faults { get; init; }
+
+    /// <summary>The names of the fault rules whose Count or For is used up.</summary>
+    public IReadOnlyList<string>? SpentFaults { get; init; }
 
     /// <summary>The condition of the server in a few words; empty if there is none.</summary>
     public string? Condition { get; init; }

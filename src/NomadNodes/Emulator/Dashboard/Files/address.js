@@ -51,4 +51,10 @@ export function onAddress(listener) {
   listener();
 }
 
+/** Lets a search box say what the address says. @param {HTMLInputElement} input @param {string} name */
+export function showValue(input, name) {
+  // An assignment moves the cursor of a user who types.
+  if (input.value !== get(name)) input.value = get(name);
+}
+
 addEventListener("hashchange", () => listeners.forEach(listener => listener()));

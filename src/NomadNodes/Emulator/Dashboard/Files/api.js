@@ -1,5 +1,6 @@
 // @ts-check
 // Requests to the server, for the cluster that the page's address names (?cluster=suite-1).
+import { listText, plural } from "./text.js";
 import { aclHeader, askForToken, tokenHeaderOf, tokenHeaders } from "./tokens.js";
 
 export const cluster = new URLSearchParams(location.search).get("cluster");
@@ -66,14 +67,15 @@ function messageOf(text) {
 /**
  * Carries out an action of the user and shows the curl command that does the same.
  * @param {string} method @param {string} path @param {unknown} [body]
+ * @param {(response: any) => unknown} [bodyToRepeat] The body for the command, if the one that was sent would not repeat the action.
  * @returns {Promise<any>} The response's JSON; null if the action failed.
  */
-export async function act(method, path, body) {
+export async function act(method, path, body, bodyToRepeat = () => body) {
   try {
     const text = await (await request(path, { method, body })).text();
     const response = text ? JSON.parse(text) : {};
     // Only an import has warnings that the user must not miss: it can lose secrets.
-    announce([curl(method, path, body)], undefined, path === "/_emulator/state" ? response.Warnings : []);
+    announce([curl(method, path, bodyToRepeat(response))], undefined, path === "/_emulator/state" ? response.Warnings : []);
     return response;
   } catch (error) {
     announce([curl(method, path, body)], error);
@@ -82,30 +84,39 @@ export async function act(method, path, body) {
 }
 
 /**
- * Carries out the same action for many things, a few at a time, and shows one message.
- * @template T @param {T[]} items @param {(item: T) => [method: string, path: string, body?: unknown]} requestOf
+ * Carries out the same action for many nodes, a few at a time, and shows one message.
+ * @template {{Name: string}} T @param {T[]} nodes @param {(node: T) => [method: string, path: string, body?: unknown]} requestOf
  */
-export async function actOnAll(items, requestOf) {
-  if (items.length === 0) return;
-  const waiting = [...items];
-  /** @type {unknown[]} */
-  const errors = [];
+export async function actOnAll(nodes, requestOf) {
+  const waiting = [...nodes];
+  /** @type {Map<T, string>} */
+  const errors = new Map();
   const work = async () => {
-    for (let item = waiting.shift(); item !== undefined; item = waiting.shift()) {
-      const [method, path, body] = requestOf(item);
-      const done = items.length - waiting.length;
-      if (done % 50 === 0) document.dispatchEvent(new CustomEvent("requests-sent", { detail: { done, all: items.length } }));
-      await request(path, { method, body }).catch(error => errors.push(error));
+    while (waiting.length > 0) {
+      const node = /** @type {T} */ (waiting.shift());
+      const [method, path, body] = requestOf(node);
+      const done = nodes.length - waiting.length;
+      if (done % 50 === 0) document.dispatchEvent(new CustomEvent("requests-sent", { detail: { done, all: nodes.length } }));
+      await request(path, { method, body }).catch(error => errors.set(node, error.message));
     }
   };
   await Promise.all([work(), work(), work()]);
-  announce(items.map(item => curl(...requestOf(item))), errors[0]);
+  const commandsOf = (/** @type {T[]} */ some) => some.map(node => curl(...requestOf(node)));
+  const succeeded = nodes.filter(node => !errors.has(node));
+  if (succeeded.length > 0) announce(commandsOf(succeeded));
+  if (errors.size === 0) return;
+  const failed = [...errors.keys()];
+  const reasons = [...Map.groupBy(failed, node => errors.get(node))].map(([text, some]) => `${listText(some.map(node => node.Name), 10)}: ${text}`);
+  announce(commandsOf(failed), new Error(`Succeeded for ${succeeded.length.toLocaleString("en")} of ${plural(nodes.length, "node")}. Failed for ${listText(reasons, 5)}`));
 }
 
 /** Shows the commands of an action, and its error or warnings. @param {string[]} commands @param {unknown} [error] @param {string[]} [warnings] */
 export function announce(commands, error, warnings = []) {
   document.dispatchEvent(new CustomEvent("action", { detail: { commands, warnings, error: error instanceof Error ? error.message : "" } }));
 }
+
+// The system limits the arguments of a program, but not those of the shell's own printf.
+const longestArgument = 30_000;
 
 /** @param {string} text */
 const quote = text => `'${text.replaceAll("'", `'\\''`)}'`;
@@ -119,7 +130,9 @@ export function curl(method, path, body) {
   const header = tokenHeaderOf(path);
   const variable = header === aclHeader ? "NOMAD_TOKEN" : "NOMADNODES_Control__Token";
   if (sessionStorage.getItem(header)) parts.push("-H", `"${header}: $${variable}"`);
-  if (body instanceof File) parts.push("--data-binary", quote(`@${body.name}`));
-  else if (body !== undefined) parts.push("-d", quote(textOf(body)));
-  return parts.join(" ");
+  const command = parts.join(" ");
+  if (body === undefined) return command;
+  if (body instanceof File) return `${command} --data-binary ${quote(`@${body.name}`)}`;
+  const text = quote(textOf(body));
+  return text.length <= longestArgument ? `${command} -d ${text}` : `printf %s ${text} | ${command} --data-binary @-`;
 }

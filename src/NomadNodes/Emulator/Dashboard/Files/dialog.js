@@ -16,6 +16,12 @@ export function ask(title, fields, submit, run) {
   const valuesOf = () => /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
   /** @type {any} */
   let result = null;
+  // A request that has been sent cannot be taken back, so neither Cancel nor Escape is offered.
+  const setRunning = (/** @type {boolean} */ isRunning) => {
+    bar.hidden = !isRunning;
+    for (const one of form.querySelectorAll("button")) one.disabled = isRunning;
+    dialog.setAttribute("closedby", isRunning ? "none" : "closerequest");
+  };
   // Enter submits with the first button, which would cancel.
   form.addEventListener("keydown", event => {
     if (event.key === "Enter" && event.target instanceof HTMLInputElement) {
@@ -34,12 +40,11 @@ export function ask(title, fields, submit, run) {
     const alert = /** @type {Element} */ (dialog.querySelector("[role=alert]"));
     const showError = (/** @type {Event} */ action) => alert.textContent = /** @type {CustomEvent} */ (action).detail.error;
     document.addEventListener("action", showError);
-    bar.hidden = false;
-    button.disabled = true;
+    alert.textContent = "";
+    setRunning(true);
     result = await run(valuesOf()).catch(error => { alert.textContent = error.message; });
     document.removeEventListener("action", showError);
-    bar.hidden = true;
-    button.disabled = false;
+    setRunning(false);
     if (result) dialog.close();
   });
   return new Promise(done => dialog.addEventListener("close", () => done(result), { once: true }));

@@ -29,6 +29,7 @@ export const model = {
   /** @type {Warning[]} */ warnings: [],
   /** @type {Warning[]} */ hints: [],
   /** @type {Fault[]} */ faults: [],
+  /** The names of the fault rules that can no longer apply. @type {string[]} */ spentFaults: [],
   /** The condition of the server in a few words. */ condition: "",
   /** @type {{Name: string, Index: number}[]} */ snapshots: [],
   /** @type {string[]} */ clusters: [],
@@ -99,6 +100,7 @@ function apply(line) {
   if (line.Warnings) { model.warnings = line.Warnings; changed("warnings"); }
   if (line.Hints) { model.hints = line.Hints; changed("warnings"); }
   if (line.Faults) { model.faults = line.Faults; changed("faults"); }
+  if (line.SpentFaults) { model.spentFaults = line.SpentFaults; changed("faults"); }
   if (line.Condition !== undefined) { model.condition = line.Condition; changed("state"); }
   if (line.Snapshots) { model.snapshots = line.Snapshots; changed("state"); }
   if (line.Clusters) { model.clusters = line.Clusters; changed("state"); }

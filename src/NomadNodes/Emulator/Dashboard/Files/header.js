@@ -1,7 +1,7 @@
 // @ts-check
 // <nn-header>: the cluster, its nodes by state, its time. <nn-tabs>: the panels, the search, and the way back to an earlier state.
 import { act, cluster } from "./api.js";
-import { addressOf, get, onAddress, panel, set } from "./address.js";
+import { addressOf, onAddress, panel, set, showValue } from "./address.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import "./restore.js";
@@ -25,7 +25,7 @@ customElements.define("nn-header", class extends HTMLElement {
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());
-    on(["faults"], () => render(this.#part(".faults"), html`${model.faults.length > 0 && html`<a href="#faults" class="badge">${plural(model.faults.length, "fault rule")} active</a>`}`));
+    on(["faults"], () => this.#showFaults());
     on(["warnings"], () => render(this.#part(".warnings"), html`${model.warnings.length > 0 && html`
       <a href="#warnings" class="badge error">${plural(model.warnings.length, "warning")}</a>`}${model.hints.length > 0 && html`
       <a href="#warnings" class="badge">${plural(model.hints.length, "hint")}</a>`}`));
@@ -68,6 +68,11 @@ customElements.define("nn-header", class extends HTMLElement {
     const limit = model.cluster?.MaxConnectionsPerClient;
     render(this.#part(".condition"), html`${model.condition && html`<span class="badge error">${model.condition}</span>`}${Boolean(limit) && html`
       <span class="badge">${plural(limit ?? 0, "connection")} per client</span>`}`);
+  }
+
+  #showFaults() {
+    const active = model.faults.length - model.spentFaults.length;
+    render(this.#part(".faults"), html`${active > 0 && html`<a href="#faults" class="badge">${plural(active, "fault rule")} active</a>`}`);
   }
 
   #showClock() {
@@ -121,9 +126,7 @@ document.querySelector(".skip")?.addEventListener("click", event => {
 
 /** @param {HTMLInputElement} search */
 function connectSearch(search) {
-  onAddress(() => {
-    if (document.activeElement !== search) search.value = get("find");
-  });
+  onAddress(() => showValue(search, "find"));
   search.addEventListener("input", () => set({ find: search.value }, panel() === "pools" ? "pools" : "fleet", true));
   search.addEventListener("keydown", event => {
     if (event.key === "ArrowDown") {

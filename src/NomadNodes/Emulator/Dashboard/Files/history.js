@@ -68,7 +68,7 @@ customElements.define("nn-history", class extends HTMLElement {
     render(this, html`
       <div class="toolbar"><h2>Since ${dateText(new Date(run.Since))} UTC</h2>
         <span class="hint">${peak}</span></div>
-      ${drainChart(spansOf(run.Changes))}${shortGroups(run.Groups)}
+      ${drainChart(spansOf(run))}${shortGroups(run.Groups)}
       <section class="card" data-key="changes"><h2>Changes of nodes and pools</h2>
         ${entries.length === 0 && html`<p class="hint">None yet.</p>`}
         <ol class="timeline">${entries.slice(0, this.#entries).map(entry)}</ol>
@@ -97,33 +97,55 @@ function entry(changes) {
   const more = changes.length - mostNames;
   const names = changes.slice(0, mostNames).map(({ ID, Name }, i) => html`${i > 0 && ", "}${
     Kind === "node" && model.nodes.has(ID) ? html`<a href="#history?node=${ID}">${Name}</a>` : Name}`);
-  return html`<li><time>${dateText(new Date(Time))}</time><i class="dot ${colours[Change] ?? "ineligible"}"></i>
-    <span>${Kind !== "node" && `${Kind} `}${names}${more > 0 && ` and ${more.toLocaleString("en")} more`}
-      <b>${Change.replace("-", " ")}</b> <small>${Request ? `${Request.Method} ${Request.Path}` : "by the cluster"}</small></span></li>`;
+  const text = Kind === "cluster"
+    ? html`<b>${Change === "restored" ? "The state was restored from a snapshot or a file" : "The server restarted"}</b>`
+    : html`${Kind !== "node" && `${Kind} `}${names}${more > 0 && ` and ${more.toLocaleString("en")} more`}
+      <b>${Change.replace("-", " ")}</b> <small>${Request ? `${Request.Method} ${Request.Path}` : "by the cluster"}</small>`;
+  return html`<li><time>${dateText(new Date(Time))}</time><i class="dot ${colours[Change] ?? "ineligible"}"></i><span>${text}</span></li>`;
 }
 
-/** @param {Change[]} changes @returns {Span[]} */
-function spansOf(changes) {
+/** @param {Run} run @returns {Span[]} */
+function spansOf({ Since, Changes }) {
   /** @type {Span[]} */
   const spans = [];
-  /** @type {Map<string, Span>} */
-  const open = new Map();
-  for (const { ID, Name, Kind, Change, Time } of changes) {
+  /** The last drain of each node since the last restore or restart. @type {Map<string, Span>} */
+  const latest = new Map();
+  /** @param {string} id @param {string} name @param {number} start @returns {Span} */
+  const begin = (id, name, start) => {
+    const span = { name, start, end: Math.max(start, clusterTime().getTime()), outcome: "draining" };
+    spans.push(span);
+    latest.set(id, span);
+    return span;
+  };
+  /** @param {Span | undefined} span @param {number} time @param {string} outcome */
+  const end = (span, time, outcome) => span?.outcome === "draining" && Object.assign(span, { end: Math.max(span.start, time), outcome });
+
+  // A drain that came with the state has no change for its start, so its bar begins when that state did.
+  let stateSince = Date.parse(Since);
+  for (const { ID, Name, Kind, Change, Time } of Changes) {
     const time = Date.parse(Time);
-    if (Change === "drain-started") {
-      const span = { name: Name, start: time, end: Math.max(time, clusterTime().getTime()), outcome: "draining" };
-      spans.push(span);
-      open.set(ID, span);
-    } else if (Kind === "cluster" || ["drain-completed", "drain-canceled", "removed"].includes(Change)) {
-      for (const id of Kind === "cluster" ? [...open.keys()] : [ID]) {
-        const span = open.get(id);
-        if (span) Object.assign(span, { end: Math.max(span.start, time), outcome: Change.replace("drain-", "") });
-        open.delete(id);
-      }
+    if (Kind === "cluster") {
+      for (const span of latest.values()) end(span, time, Change);
+      latest.clear();
+      stateSince = time;
+    } else if (Change === "drain-started") {
+      begin(ID, Name, time);
+    } else if (Change === "drain-completed" || Change === "drain-canceled") {
+      end(latest.get(ID) ?? begin(ID, Name, stateSince), time, Change.replace("drain-", ""));
+    } else if (Change === "removed") {
+      end(latest.get(ID), time, Change);
     }
+  }
+
+  for (const { ID, Name, Started } of model.drains) {
+    if (!latest.has(ID)) begin(ID, Name, Math.max(stateSince, Date.parse(Started)));
   }
   return spans;
 }
+
+/** A restore can set the clock back, so the length of a drain that it ends is not known. @param {Span} span @returns {string} */
+const outcomeText = ({ outcome, start, end }) =>
+  outcome === "restored" ? "ended by a restore" : `${outcome}, ${durationText((end - start) / 1000)}`;
 
 /** A bar for each drain on one axis of time, which shows the drains that overlapped. @param {Span[]} all @returns {unknown} */
 function drainChart(all) {
@@ -137,7 +159,7 @@ function drainChart(all) {
     <ul class="spans">${spans.map(span => html`<li><span>${span.name}</span>
       <svg height="12" aria-hidden="true"><rect class="${span.outcome}" x="${percent(span.start - start)}%"
         width="${percent(span.end - span.start) + 1}%" height="12" rx="3"/></svg>
-      <small>${span.outcome}, ${durationText((span.end - span.start) / 1000)}</small></li>`)}
+      <small>${outcomeText(span)}</small></li>`)}
       <li aria-hidden="true"><span></span><small class="axis"><time>${dateText(new Date(start)).slice(11)}</time><time>${
         dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
 }

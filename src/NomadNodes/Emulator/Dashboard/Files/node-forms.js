@@ -22,13 +22,14 @@ export async function addNodes(pool) {
     <label>Datacenter <input name="Datacenter" value="dc1" required></label>
     <label>Class <input name="NodeClass"></label>
     <label>Join after ${durationInput("JoinAfter")}</label>
-    <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Add", ({ Count, Name, JoinAfter, ReadyAfter, ...others }) =>
-    act("PUT", "/_emulator/nodes", {
-      Nodes: namesFor(Name.trim(), Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" })),
-      Fill: true,
-      JoinAfter: JoinAfter || undefined,
-      ReadyAfter: ReadyAfter || undefined,
-    }));
+    <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Add", async ({ Count, Name, JoinAfter, ReadyAfter, ...others }) => {
+    const Nodes = namesFor(Name.trim(), Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" }));
+    const body = { Nodes, Fill: true, JoinAfter: JoinAfter || undefined, ReadyAfter: ReadyAfter || undefined };
+    // Later commands name these nodes by the IDs that the server has chosen.
+    const withIds = (/** @type {{Nodes: {ID: string}[]}} */ added) =>
+      ({ ...body, Nodes: Nodes.map((node, i) => ({ ID: added.Nodes[i].ID, ...node })) });
+    return act("PUT", "/_emulator/nodes", body, withIds);
+  });
 }
 
 /** @param {FeedNode[]} nodes @returns {Promise<object | null>} The body of the drain request. */

@@ -1,7 +1,7 @@
 // @ts-check
 // <nn-requests>: what clients have sent, newest first. Requests that wait for their response grow a bar.
-import { act, clientAddress, readForAction } from "./api.js";
-import { get, set } from "./address.js";
+import { act, announce, clientAddress, curl, readForAction } from "./api.js";
+import { get, onAddress, set, showValue } from "./address.js";
 import { confirm, show } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
@@ -14,7 +14,8 @@ const mostRows = 200;
 const longestWait = 300;
 
 customElements.define("nn-requests", class extends HTMLElement {
-  #isPaused = false;
+  /** The requests at the moment of “Freeze list”. @type {Request[] | null} */
+  #frozen = null;
 
   connectedCallback() {
     this.innerHTML = `
@@ -22,20 +23,20 @@ customElements.define("nn-requests", class extends HTMLElement {
         <button data-do="pause" aria-pressed="false" title="Keep the list as it is">Freeze list</button><button data-do="clear">Clear…</button></div>
       <div class="unknown"></div><div class="rows"></div>`;
     const search = /** @type {HTMLInputElement} */ (this.querySelector("input"));
-    search.value = get("request");
-    search.addEventListener("input", () => {
-      set({ request: search.value }, undefined, true);
+    search.addEventListener("input", () => set({ request: search.value }, undefined, true));
+    onAddress(() => {
+      showValue(search, "request");
       this.#show();
     });
-    on(["requests", "connection"], () => !this.#isPaused && this.#show());
-    setInterval(() => !this.#isPaused && !this.hidden && [...model.requests.values()].some(isWaiting) && this.#show(), 1000);
+    on(["requests", "connection"], () => !this.#frozen && this.#show());
+    setInterval(() => !this.#frozen && !this.hidden && [...model.requests.values()].some(isWaiting) && this.#show(), 1000);
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;
-      const entry = model.requests.get(Number(button?.value));
+      const entry = this.#entries.find(({ Sequence }) => Sequence === Number(button?.value));
       switch (button?.dataset.do) {
         case "pause":
-          this.#isPaused = !this.#isPaused;
-          button.setAttribute("aria-pressed", String(this.#isPaused));
+          this.#frozen = this.#frozen ? null : [...model.requests.values()];
+          button.setAttribute("aria-pressed", String(this.#frozen !== null));
           this.#show();
           break;
         case "clear": await confirm("Clear the journal", `Removes ${plural(model.requests.size, "request")}. Tests that check the journal no longer find them.`, "Clear", () => act("DELETE", "/_emulator/requests")); break;
@@ -45,10 +46,14 @@ customElements.define("nn-requests", class extends HTMLElement {
     });
   }
 
+  get #entries() {
+    return this.#frozen ?? [...model.requests.values()];
+  }
+
   #show() {
     const words = get("request").toLowerCase().split(/\s+/).filter(Boolean);
     const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${targetText(entry.Target)} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Condition} ${entry.Error}`.toLowerCase().includes(word));
-    const rows = [...model.requests.values()].filter(fits).sort((a, b) => b.Sequence - a.Sequence);
+    const rows = this.#entries.filter(fits).sort((a, b) => b.Sequence - a.Sequence);
     const unknown = Object.entries(model.unknown);
     render(/** @type {Element} */ (this.querySelector(".unknown")), html`${unknown.length > 0 && html`
       <section class="card warning"><h2>Clients requested paths that this server does not have</h2>
@@ -81,11 +86,16 @@ function row(entry) {
 
 /** @param {number} sequence */
 export async function showDetails(sequence) {
-  const response = await readForAction(`/_emulator/requests?after=${sequence - 1}`);
+  const path = `/_emulator/requests?after=${sequence - 1}`;
+  const response = await readForAction(path);
   if (!response) return;
   const { Requests } = await response.json();
   const entry = Requests.find((/** @type {Request} */ other) => other.Sequence === sequence);
-  if (!entry) return;
+  if (!entry) {
+    announce([curl("GET", path)], new Error(`The journal no longer has request ${sequence}. Send it again to see its details.`));
+    return;
+  }
+
   show(`${entry.Method} ${entry.Path}`, html`
     <p>Arrived at ${dateText(new Date(entry.ClusterTime))} UTC on the cluster's clock</p>
     <p>Status <b class="${hasFailed(entry) && "failed"}">${entry.Status ?? "none yet"}</b>${entry.Index !== null && html`, index ${entry.Index}`}${entry.Duration && html`, after ${entry.Duration}`}${entry.Fault && html`, by the rule <b>${entry.Fault}</b>`}</p>
@@ -93,20 +103,12 @@ export async function showDetails(sequence) {
     ${entry.Query && html`<h3>Query</h3><dl>${entry.Query.split("&").map(parameter)}</dl>
       ${decoded(entry.Query) !== entry.Query && html`<p class="hint">Sent as <code>${entry.Query}</code></p>`}`}
     <h3>Headers</h3><dl>${Object.entries(entry.Headers).map(([name, value]) => html`<dt>${name}</dt><dd><code>${value}</code></dd>`)}</dl>
-    ${entry.Body && html`<h3>Body</h3><pre>${pretty(entry.Body)}</pre>`}`);
+    ${entry.Body && html`<h3>Body</h3><pre>${entry.Body}</pre>`}
+    ${entry.BodyTruncated && html`<p class="hint">The journal has only the beginning of this body.</p>`}`);
 }
 
 /** @param {string} pair */
 function parameter(pair) {
   const [name, ...value] = pair.split("=");
   return html`<dt>${decoded(name)}</dt><dd><code>${decoded(value.join("="))}</code></dd>`;
-}
-
-/** @param {string} text */
-function pretty(text) {
-  try {
-    return JSON.stringify(JSON.parse(text), null, 2);
-  } catch {
-    return text;
-  }
 }

@@ -27,7 +27,7 @@ customElements.define("nn-state", class extends HTMLElement {
   #show() {
     const info = model.cluster;
     render(this, html`
-      <section class="card"><h2>Snapshots</h2><p class="hint">The whole cluster at one moment, to return to. Snapshots last until the server stops.</p>
+      <section class="card"><h2>Snapshots</h2><p class="hint">The whole cluster at one moment, with its machines, to return to. Snapshots last until the server stops.</p>
         ${model.snapshots.length > 0 && html`<table>${model.snapshots.map(({ Name, Index }) => html`
           <tr data-key="${Name}"><td class="wide"><b>${Name}</b> <small>index ${Index}</small></td><td class="actions"><button data-do="restore" value="${Name}">Restore…</button> <button data-do="forget" value="${Name}">Delete…</button></td></tr>`)}</table>`}
         <footer><button class="primary" data-do="save">Save a snapshot…</button></footer></section>
@@ -35,6 +35,7 @@ customElements.define("nn-state", class extends HTMLElement {
         ${seedsError && html`<p class="hint">${seedsError}</p>`}
         <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset…</button></td></tr>`)}</table></section>
       <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too. A download has no secrets of tokens or variables, so it is no <a href="/_emulator/docs/back-up-data.md" target="_blank">backup</a>.</p>
+        <p class="hint">A file has no machines: after an upload, no machine is off, silent, unreachable or booting. A snapshot has them.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
       <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>
         <table><tr data-key=" default"><td class="wide">${cluster ? html`<a href="?#state">default cluster</a>` : html`<b>default cluster</b>`}</td><td></td></tr>${model.clusters.map(name => html`

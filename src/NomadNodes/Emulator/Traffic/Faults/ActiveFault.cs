@@ -32,7 +32,7 @@ internal sealed class ActiveFault(
     {
         lock (_lock)
         {
-            return new FaultCount(rule, _matched, _applied, _unaffected);
+            return new FaultCount(rule, _matched, _applied, _unaffected, IsSpent: _applied >= rule.Count || IsOver);
         }
     }
 

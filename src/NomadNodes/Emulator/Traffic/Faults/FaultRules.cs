@@ -175,7 +175,8 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, SimulatedCloc
 /// <param name="Matched">The number of matching requests.</param>
 /// <param name="Applied">The number of requests on which the rule has had its effect.</param>
 /// <param name="Unaffected">The number of requests that the rule has selected, and whose response it could not change.</param>
-internal sealed record FaultCount(FaultRule Rule, long Matched, long Applied, long Unaffected)
+/// <param name="IsSpent">Whether the rule can no longer apply, because its Count or its For is used up.</param>
+internal sealed record FaultCount(FaultRule Rule, long Matched, long Applied, long Unaffected, bool IsSpent)
 {
     public string DescribeUnused() =>
         $"The fault rule '{Rule.Name}' for requests {Rule.ToSelector().Describe()} was never applied"

@@ -26,9 +26,11 @@ internal static class RequestControlEndpoints
         return ErrorFor(journal, errors) is { } error ? error : RequestList.Of(journal.Read(query), journal);
     }
 
-    private static ControlResult<RequestList> Clear(HttpRequest request, RequestJournal journal, SelectorCheck selectors)
+    private static ControlResult<RequestList> Clear(
+        HttpRequest request, RequestJournal journal, SelectorCheck selectors, RequestCounters counters)
     {
         journal.Clear();
+        counters.ClearRecent();
         return List(request, journal, selectors);
     }
 
