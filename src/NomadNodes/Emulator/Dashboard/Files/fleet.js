@@ -9,14 +9,16 @@ import { html, render } from "./html.js";
 import { addNodes, askDrain, confirmDown, confirmRemoval } from "./node-forms.js";
 import { findPools } from "./pools.js";
 import { rehearse } from "./rehearse.js";
+import { searchFilter, searchTest } from "./search.js";
 import { stateFilter } from "./state-filter.js";
-import { filterString, plural } from "./text.js";
+import { compareNames, filterString, plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
 
 const facets = /** @type {const} */ ({ State: "State", NodePool: "Pool", Datacenter: "Datacenter", NodeClass: "Class" });
 /** @typedef {keyof typeof facets} Facet */
 const facetNames = /** @type {Facet[]} */ (Object.keys(facets));
+const noFilter = Object.fromEntries(["find", ...facetNames].map(name => [name, ""]));
 
 const rowsAtOnce = 200;
 // Pixels that the squares cannot have when all are to be seen at once.
@@ -31,16 +33,15 @@ function expression() {
     const value = get(facet);
     if (value) parts.push(facet === "State" ? stateFilter(value) : `${facet} == ${filterString(value)}`);
   }
-  const text = get("find");
-  if (text) parts.push(`(Name contains ${filterString(text)} or ID contains ${filterString(text)} or NodePool contains ${filterString(text)})`);
+  if (get("find").trim()) parts.push(searchFilter(get("find")));
   return parts.join(" and ");
 }
 
 /** A test for the nodes that the address selects. It reads the address once, not for each node. @returns {(node: FeedNode) => boolean} */
 function readFilter() {
   const wanted = facetNames.map(facet => /** @type {const} */ ([facet, get(facet)])).filter(([, value]) => value);
-  const text = get("find");
-  return node => wanted.every(([facet, value]) => node[facet] === value) && (!text || node.Name.includes(text) || node.ID.includes(text) || node.NodePool.includes(text));
+  const isFound = searchTest(get("find"));
+  return node => wanted.every(([facet, value]) => node[facet] === value) && isFound(node);
 }
 
 /** The actions on selected nodes. Each is offered while it changes one of them. @type {Record<string, {text: string, fits: (node: FeedNode) => boolean, asks?: (nodes: FeedNode[]) => Promise<boolean>, of: (node: FeedNode) => [string, string, unknown?]}>} */
@@ -99,7 +100,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
     }).observe(this);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#layOut());
     onAddress(() => {
-      for (const select of this.querySelectorAll("select")) select.value = get(select.name) || select.options[0].value;
+      for (const select of /** @type {NodeListOf<HTMLSelectElement>} */ (this.querySelectorAll(".toolbar select"))) select.value = get(select.name) || select.options[0].value;
       this.#layOut();
     });
     on(["nodes", "connection"], changed => this.#update(changed));
@@ -195,7 +196,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
       <tbody>${this.#shown.slice(0, this.#rows).map(node => html`
         <tr data-key="${node.ID}"><td><input type="checkbox" value="${node.ID}" aria-label="Select ${node.Name}" ${this.#selected.has(node.ID) && html`checked`}></td>
         <td class="wide"><button class="link" data-node="${node.ID}">${node.Name}</button></td><td><code>${node.ID.slice(0, 8)}</code></td><td>${node.NodePool}</td><td>${node.Datacenter}</td><td>${node.NodeClass}</td>
-        <td><i class="dot ${node.State} ${node.Off && "off"}"></i>${stateOf(node)}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
+        <td class="state"><i class="dot ${node.State} ${node.Off && "off"}"></i>${stateOf(node)}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
       ${this.#shown.length > this.#rows && html`<button data-do="more" data-key="more">Show more (${plural(this.#shown.length - this.#rows, "node")} left)</button>`}`);
   }
 
@@ -205,9 +206,13 @@ customElements.define("nn-fleet", class extends HTMLElement {
       const counts = new Map();
       for (const node of all) counts.set(node[facet], (counts.get(node[facet]) ?? 0) + 1);
       if (counts.size < 2 && !get(facet)) return "";
-      const values = [...counts].sort(facet === "State" ? (a, b) => states.indexOf(a[0]) - states.indexOf(b[0]) : (a, b) => b[1] - a[1]).slice(0, mostValues);
-      return html`<span role="group" aria-label="${facets[facet]}"><b>${facets[facet]}</b>${values.filter(([value]) => value).map(([value, count]) => html`
-        <button data-facet="${facet}" data-value="${value}" data-key="${facet} ${value}" aria-pressed="${get(facet) === value}">${facet === "State" && html`<i class="dot ${value}"></i>`}${value} <small>${count.toLocaleString("en")}</small></button>`)}</span>`;
+      const values = [...counts].filter(([value]) => value)
+        .sort(facet === "State" ? (a, b) => states.indexOf(a[0]) - states.indexOf(b[0]) : (a, b) => b[1] - a[1] || compareNames(a[0], b[0]));
+      const { buttons = [], others = [] } = Object.groupBy(values, ([value], i) => i < mostValues || value === get(facet) ? "buttons" : "others");
+      return html`<span role="group" aria-label="${facets[facet]}"><b>${facets[facet]}</b>${buttons.map(([value, count]) => html`
+        <button data-facet="${facet}" data-value="${value}" data-key="${facet} ${value}" aria-pressed="${get(facet) === value}">${facet === "State" && html`<i class="dot ${value}"></i>`}${value} <small>${count.toLocaleString("en")}</small></button>`)}
+        ${others.length > 0 && html`<select name="${facet}" data-key="others ${get(facet)}" aria-label="More values of ${facets[facet]}"><option value="">${plural(others.length, "more", "more")}…</option>${
+          others.sort((a, b) => compareNames(a[0], b[0])).map(([value, count]) => html`<option value="${value}">${value} (${count.toLocaleString("en")})</option>`)}</select>`}</span>`;
     })}`);
     this.#showPools();
     const filter = expression();
@@ -218,9 +223,11 @@ customElements.define("nn-fleet", class extends HTMLElement {
   }
 
   #showPools() {
-    const pools = get("find") ? findPools(get("find")).slice(0, mostValues) : [];
-    render(this.#part(".found-pools"), html`${pools.length > 0 && html`<span>Node pools</span>${pools.map(({ Name }) => html`
-      <a href="#pools?find=${encodeURIComponent(Name)}">${Name}</a>`)}`}`);
+    const text = get("find").trim();
+    const pools = text ? findPools(text) : [];
+    render(this.#part(".found-pools"), html`${pools.length > 0 && html`<span>Node pools</span>${pools.slice(0, mostValues).map(({ Name }) => html`
+      <a href="#pools?pool=${encodeURIComponent(Name)}">${Name}</a>`)}${pools.length > mostValues && html`
+      <a href="#pools?pool=${encodeURIComponent(text)}">${plural(pools.length - mostValues, "more pool")}</a>`}`}`);
   }
 
   get #selectedNodes() {
@@ -295,14 +302,19 @@ customElements.define("nn-fleet", class extends HTMLElement {
       case "more": this.#rows += rowsAtOnce; this.#showList(); break;
       case "select": this.#select(this.#shown); break;
       case "none": this.#selected.clear(); this.#layOut(); break;
-      case "clear": set({ find: "", ...Object.fromEntries(facetNames.map(facet => [facet, ""])) }); break;
+      case "clear": set(noFilter); break;
       case "rehearse": await rehearse(selected.length > 0 ? { Nodes: selected } : { Filter: expression() }); break;
       case "drain": {
         const body = await askDrain(selected);
         if (body) await actOnAll(selected, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, body]);
         break;
       }
-      case "add": await addNodes(get("NodePool") || "default"); break;
+      case "add": {
+        const pool = await addNodes(get("NodePool") || "default");
+        // No filter may hide the new nodes.
+        if (pool) set({ ...noFilter, NodePool: pool === get("NodePool") ? pool : "" });
+        break;
+      }
       case "options": this.#part("[data-do=options]").ariaExpanded = String(this.classList.toggle("has-options")); break;
     }
   }

@@ -1,5 +1,6 @@
 // @ts-check
 // <nn-grid>: the nodes of one group on a canvas, which also takes 50,000 of them. The arrow keys move, space selects, Enter opens; dragging selects an area.
+import { plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
 /** @typedef {{width: number, height: number, gap: number, isTile: boolean}} Cell In pixels, with the gap. */
@@ -231,7 +232,7 @@ export class Grid extends HTMLElement {
     this.#mark.hidden = !node;
     const label = /** @type {HTMLElement} */ (document.querySelector("nn-fleet .focused"));
     label.textContent = textOf(node);
-    label.classList.toggle("unseen", !node || this.#cell.isTile);
+    label.classList.toggle("unseen", !node);
     if (!node) return;
     const place = { column: i % this.#columns, row: Math.floor(i / this.#columns) };
     this.#lay(this.#mark, areaOf(place, place));
@@ -278,7 +279,7 @@ function drawTile(context, colours, node, { x, y, w, h }, colour, strength) {
   context.fillRect(x + 15, y + h - 9, (w - 26) * node.Load, 3);
   context.fillStyle = colours.text;
   context.font = "600 13px system-ui, sans-serif";
-  context.fillText(shortened(context, node.Name, w - 26), x + 15, y + 20);
+  context.fillText(shortened(context, node.Name, w - 26, 0.7), x + 15, y + 20);
   context.fillStyle = colours.muted;
   context.font = "12px system-ui, sans-serif";
   const text = node.Off ? `off, ${node.State}` : `${node.State}${node.Silent ? ", silent" : ""}`;
@@ -286,19 +287,25 @@ function drawTile(context, colours, node, { x, y, w, h }, colour, strength) {
   context.restore();
 }
 
-/** @param {CanvasRenderingContext2D} context @param {string} text @param {number} width */
-function shortened(context, text, width) {
-  if (context.measureText(text).width <= width) return text;
-  let end = text.length;
-  while (end > 1 && context.measureText(`${text.slice(0, end)}…`).width > width) end--;
-  return `${text.slice(0, end)}…`;
+/**
+ * Leaves out as many characters as the width requires.
+ * @param {CanvasRenderingContext2D} context @param {string} text @param {number} width
+ * @param {number} [tail] The share that is taken from the end, where the names of a fleet differ.
+ */
+function shortened(context, text, width, tail = 0) {
+  let result = text;
+  for (let length = text.length - 1; length > 0 && context.measureText(result).width > width; length--) {
+    const fromEnd = Math.floor(length * tail);
+    result = `${text.slice(0, length - fromEnd)}…${text.slice(text.length - fromEnd)}`;
+  }
+  return result;
 }
 
 /** @param {FeedNode} node */
 export const stateOf = node => node.Off ? `machine off, node ${node.State}` : `${node.State}${node.Silent ? ", no heartbeats" : ""}`;
 
 /** @param {FeedNode | undefined} node */
-const textOf = node => node ? `${node.Name}: ${stateOf(node)}, ${node.Allocs} allocations, load ${Math.round(node.Load * 100)} %` : "";
+const textOf = node => node ? `${node.Name}: ${stateOf(node)}, ${plural(node.Allocs, "allocation")}, load ${Math.round(node.Load * 100)} %, ID ${node.ID.slice(0, 8)}` : "";
 
 /** The colours of the present theme. @param {Element} element */
 function coloursOf(element) {

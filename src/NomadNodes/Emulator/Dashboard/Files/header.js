@@ -5,6 +5,7 @@ import { addressOf, onAddress, panel, set, showValue } from "./address.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import "./restore.js";
+import { nodesCalled, searchTest } from "./search.js";
 import { dateText, durationText, plural } from "./text.js";
 
 export const states = ["ready", "ineligible", "draining", "initializing", "disconnected", "down"];
@@ -124,21 +125,33 @@ document.querySelector(".skip")?.addEventListener("click", event => {
   focusNodes();
 });
 
+/** Opens the node or the pool that a search means. If it can mean several nodes, the user chooses. @param {string} text */
+function openFound(text) {
+  const called = nodesCalled(text);
+  const isPool = model.pools.some(pool => pool.Name.toLowerCase() === text.toLowerCase());
+  const nodes = called.length > 0 || isPool ? called : [...model.nodes.values()].filter(searchTest(text));
+  if (nodes.length === 1) set({ node: nodes[0].ID });
+  else if (nodes.length > 1) focusNodes();
+  else set({ find: "", pool: text }, "pools");
+}
+
 /** @param {HTMLInputElement} search */
 function connectSearch(search) {
-  onAddress(() => showValue(search, "find"));
-  search.addEventListener("input", () => set({ find: search.value }, panel() === "pools" ? "pools" : "fleet", true));
+  // Nodes and pools have separate searches, so that one hides nothing of the other.
+  const key = () => panel() === "pools" ? "pool" : "find";
+  onAddress(() => showValue(search, key()));
+  search.addEventListener("input", () => set({ [key()]: search.value }, panel() === "pools" ? "pools" : "fleet", true));
   search.addEventListener("keydown", event => {
     if (event.key === "ArrowDown") {
       event.preventDefault();
       focusNodes();
     }
 
-    const text = search.value;
-    if (event.key !== "Enter" || !text || panel() === "pools") return;
-    const found = [...model.nodes.values()].find(node => node.Name.includes(text) || node.ID.includes(text));
-    if (found && !model.pools.some(pool => pool.Name === text)) set({ node: found.ID });
-    else set({}, "pools");
+    if (event.key === "Enter" && search.value.trim() && panel() !== "pools") {
+      // The key must not also press what gets the focus.
+      event.preventDefault();
+      openFound(search.value.trim());
+    }
   });
   addEventListener("keydown", event => {
     if (event.key !== "/" || document.querySelector("dialog[open]") || event.target instanceof HTMLInputElement) return;

@@ -11,10 +11,10 @@ import { nanoseconds, plural } from "./text.js";
 
 const durationPattern = "(\\d+(\\.\\d+)?(ms|h|m|s))*";
 
-/** @param {string} pool The pool that the form proposes. @returns {Promise<void>} */
+/** @param {string} pool The pool that the form proposes. @returns {Promise<string | null>} The pool of the new nodes. */
 export async function addNodes(pool) {
   const pools = model.pools.filter(({ Name }) => Name !== "all").map(({ Name }) => html`<option value="${Name}"></option>`);
-  await ask("Add nodes", html`
+  return ask("Add nodes", html`
     <p>Registers new nodes that are ready, at once or after a boot. The nodes of the cluster stay as they are.</p>
     <label>Number <input name="Count" type="number" min="1" max="10000" value="1" required autofocus></label>
     <label>Name; several nodes get a number after it <input name="Name" placeholder="node-1, node-2, …"></label>
@@ -28,7 +28,7 @@ export async function addNodes(pool) {
     // Later commands name these nodes by the IDs that the server has chosen.
     const withIds = (/** @type {{Nodes: {ID: string}[]}} */ added) =>
       ({ ...body, Nodes: Nodes.map((node, i) => ({ ID: added.Nodes[i].ID, ...node })) });
-    return act("PUT", "/_emulator/nodes", body, withIds);
+    return await act("PUT", "/_emulator/nodes", body, withIds) && others.NodePool;
   });
 }
 

@@ -22,10 +22,10 @@ const metaPrefix = "Meta.";
 /** @param {string} name @returns {string} */
 const pathOf = name => `/v1/node/pool/${encodeURIComponent(name)}`;
 
-/** @returns {Promise<void>} */
+/** @returns {Promise<unknown>} Null if the user cancels. */
 export async function createPool() {
   const fields = html`<label>Name <input name="Name" required autofocus></label>${fieldsOf({})}`;
-  await ask("Create a node pool", fields, "Create", async form => {
+  return ask("Create a node pool", fields, "Create", async form => {
     // Nomad has one request for both, and would replace the pool.
     if (model.pools.some(pool => pool.Name === form.Name)) throw new Error(`The pool ${form.Name} exists. Edit it, or use another name.`);
     return act("PUT", "/v1/node/pools", bodyOf(form.Name, valuesOfForm(form), {}));

@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-pools>: every node pool with its settings, its nodes, its capacity and its jobs.
-import { get, onAddress } from "./address.js";
+import { get, onAddress, set } from "./address.js";
 import { jobKey, model, on } from "./feed.js";
 import { states } from "./header.js";
 import { html, render } from "./html.js";
@@ -30,7 +30,7 @@ customElements.define("nn-pools", class extends HTMLElement {
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;
       switch (button?.dataset.do) {
-        case "create": await createPool(); break;
+        case "create": if (await createPool()) set({ pool: "" }); break;
         case "edit": await editPool(button.value); break;
         case "delete": await deletePool(button.value); break;
       }
@@ -39,12 +39,13 @@ customElements.define("nn-pools", class extends HTMLElement {
 
   #show() {
     if (this.hidden) return;
-    const pools = findPools(get("find")).sort((a, b) => builtIn.indexOf(a.Name) - builtIn.indexOf(b.Name));
+    const text = get("pool").trim();
+    const pools = findPools(text).sort((a, b) => builtIn.indexOf(a.Name) - builtIn.indexOf(b.Name));
     const counts = countNodes();
     const jobs = Map.groupBy(model.jobs.values(), job => job.NodePool);
     render(this, html`
-      <div class="toolbar"><h2>${plural(pools.length, "node pool")}${get("find") && ` with “${get("find")}”`}</h2>
-        ${get("find") && html`<a href="#pools">Show all</a>`}
+      <div class="toolbar"><h2>${plural(pools.length, "node pool")}${text && ` with “${text}”`}</h2>
+        ${text && html`<a href="#pools">Show all</a>`}
         <button class="primary end" data-do="create" data-key="create">Create a pool…</button></div>
       <div class="cards">${pools.slice(0, mostPools).map(pool => card(pool, counts.get(pool.Name) ?? {}, jobs.get(pool.Name) ?? []))}</div>
       ${pools.length > mostPools && html`

@@ -1,0 +1,28 @@
+// @ts-check
+// The search for nodes. Letter case and outer spaces do not matter.
+import { model } from "./feed.js";
+import { filterString } from "./text.js";
+
+/** @typedef {import("./feed.js").FeedNode} FeedNode */
+
+const fields = /** @type {const} */ (["Name", "ID", "NodePool"]);
+
+/** A regular expression that is valid in JavaScript and in Nomad's filters. @param {string} text @returns {string} */
+const patternOf = text => text.trim().replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/** @param {string} text @returns {(node: FeedNode) => boolean} */
+export function searchTest(text) {
+  const pattern = new RegExp(patternOf(text), "iu");
+  return node => fields.some(field => pattern.test(node[field]));
+}
+
+/** The same search as a filter of Nomad's API. @param {string} text @returns {string} */
+export const searchFilter = text => `(${fields.map(field => `${field} matches ${filterString(`(?i)${patternOf(text)}`)}`).join(" or ")})`;
+
+/** The nodes that have the text as their whole name or ID. Those in the same letter case win. @param {string} text @returns {FeedNode[]} */
+export function nodesCalled(text) {
+  const pattern = new RegExp(`^${patternOf(text)}$`, "iu");
+  const nodes = [...model.nodes.values()].filter(node => pattern.test(node.Name) || pattern.test(node.ID));
+  const exact = nodes.filter(node => node.Name === text.trim());
+  return exact.length > 0 ? exact : nodes;
+}
