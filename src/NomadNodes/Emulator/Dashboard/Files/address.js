@@ -7,9 +7,11 @@
 /** @type {Set<() => void>} */
 const listeners = new Set();
 
+const panels = [...document.querySelectorAll("[data-panel]")].map(element => element.getAttribute("data-panel"));
+
 const parts = () => {
   const [panel, query = ""] = location.hash.slice(1).split("?");
-  return { panel: panel || "fleet", values: new URLSearchParams(query) };
+  return { panel: panels.includes(panel) ? panel : "fleet", values: new URLSearchParams(query) };
 };
 
 export const panel = () => parts().panel;

@@ -17,6 +17,8 @@ export const clientAddress = cluster ? `${location.protocol}//${cluster}.localho
  */
 export async function request(path, options = {}) {
   const { method = "GET", body, signal, cluster: target = cluster, ifDenied = "ask" } = options;
+  // The browser would send the request to the parent of the path.
+  if (/\/\.\.?(\/|$)/.test(path.split("?")[0])) throw new Error("A browser cannot send the name “.” or “..”. Use another name.");
   /** @type {Record<string, string>} */
   const headers = { "X-Emulator-Unseen": "dashboard" };
   if (target) headers["X-Emulator-Cluster"] = target;
@@ -25,7 +27,8 @@ export async function request(path, options = {}) {
     if (token) headers[name] = token;
   }
 
-  const response = await fetch(path, { method, headers, signal, body: body === undefined || body instanceof File ? body : textOf(body) });
+  const response = await fetch(path, { method, headers, signal, body: body === undefined || body instanceof File ? body : textOf(body) })
+    .catch(() => { throw new Error(`The server at ${location.host} does not respond. Check that it runs, and try again.`); });
   if (response.ok) return response;
   const text = await response.text();
   if (response.status === 403 && ifDenied !== "fail") {

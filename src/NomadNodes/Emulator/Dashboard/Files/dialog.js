@@ -29,6 +29,10 @@ export function ask(title, fields, submit, run) {
       button.click();
     }
   });
+  // The click comes before the browser validates the fields.
+  button.addEventListener("click", () => {
+    for (const input of form.querySelectorAll("input")) if (input.type === "text") input.value = input.value.trim();
+  });
   form.addEventListener("submit", async event => {
     if (event.submitter !== button) return;
     if (!run) {

@@ -8,7 +8,7 @@ import { html, render } from "./html.js";
 import { listText, plural } from "./text.js";
 
 const effects = /** @type {Record<string, (form: Record<string, string>) => object>} */ ({
-  status: form => ({ Status: Number(form.Status || 503) }),
+  status: form => ({ Status: Number(form.Status) }),
   leader: () => ({ NoLeader: true }),
   drop: () => ({ Drop: true }),
   truncate: () => ({ Truncate: 100 }),
@@ -62,7 +62,7 @@ customElements.define("nn-faults", class extends HTMLElement {
         <label class="wide">Path <input name="Path" placeholder="all, or /v1/node/*" list="paths"></label><datalist id="paths"></datalist>
         <label>Response <select name="Effect"><option value="status">an error status</option><option value="leader">No cluster leader</option><option value="drop">closed connection</option>
           <option value="truncate">cut off after 100 bytes</option><option value="none">as usual</option></select></label>
-        <label class="status">Status <input name="Status" type="number" min="200" max="599" value="503"></label>
+        <label class="status">Status <input name="Status" type="number" min="200" max="599" value="503" required></label>
         <label>Delay <input name="Delay" placeholder="none" size="6" title="A duration such as 500ms or 2s"></label>
         <label>Times <input name="Count" type="number" min="1" placeholder="always"></label>
         <button class="primary">Add fault</button>
@@ -79,15 +79,25 @@ customElements.define("nn-faults", class extends HTMLElement {
       /** @type {HTMLElement} */ (form.querySelector("[name=Effect]")).focus();
     });
     form.addEventListener("change", () => {
-      /** @type {HTMLElement} */ (form.querySelector(".status")).hidden = /** @type {HTMLSelectElement} */ (form.elements.namedItem("Effect")).value !== "status";
+      const hasStatus = /** @type {HTMLSelectElement} */ (form.elements.namedItem("Effect")).value === "status";
+      /** @type {HTMLElement} */ (form.querySelector(".status")).hidden = !hasStatus;
+      // The browser would refuse the form for a field that it cannot show.
+      /** @type {HTMLInputElement} */ (form.elements.namedItem("Status")).disabled = !hasStatus;
     });
     form.addEventListener("submit", async event => {
       event.preventDefault();
       const values = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
       const rule = { ...effects[values.Effect](values) };
-      for (const name of ["Method", "Path", "Delay"]) if (values[name]) Object.assign(rule, { [name]: values[name] });
+      for (const [name, placeholder] of [["Method", ""], ["Path", "all"], ["Delay", "none"]]) {
+        const value = values[name].trim();
+        if (value && value !== placeholder) Object.assign(rule, { [name]: value });
+      }
       if (values.Count) Object.assign(rule, { Count: Number(values.Count) });
+      const button = /** @type {HTMLButtonElement} */ (form.querySelector("button"));
+      if (button.ariaBusy) return;
+      button.ariaBusy = "true";
       await act("POST", "/_emulator/faults", rule);
+      button.ariaBusy = null;
     });
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;

@@ -15,6 +15,7 @@ import { request } from "./api.js";
 
 export const model = {
   isConnected: false,
+  /** Why the last connection has failed. @type {Error | null} */ connectionError: null,
   index: 0,
   /** @type {{Version: string, Edition: string, Simulation: string, Acl: boolean, MaxConnectionsPerClient: number, FiltersHaveNil: boolean} | null} */ cluster: null,
   /** @type {Clock | null} */ clock: null,
@@ -120,6 +121,7 @@ async function read(signal) {
   const response = await request("/_emulator/feed", { signal });
   clear();
   model.isConnected = true;
+  model.connectionError = null;
   let rest = "";
   const reader = /** @type {ReadableStream<Uint8Array>} */ (response.body).pipeThrough(new TextDecoderStream()).getReader();
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
@@ -141,8 +143,9 @@ export async function follow() {
     document.addEventListener("visibilitychange", hide);
     try {
       await read(hidden.signal);
-    } catch {
-      // The server has gone or refuses the request. It is asked again soon.
+    } catch (error) {
+      // The server has gone or refuses the request. It is asked again soon, which also explains a stream that has only broken off.
+      if (!model.isConnected && !hidden.signal.aborted) model.connectionError = /** @type {Error} */ (error);
     }
 
     document.removeEventListener("visibilitychange", hide);

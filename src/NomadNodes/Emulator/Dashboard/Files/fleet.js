@@ -114,7 +114,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
   }
 
   get #by() {
-    return /** @type {Facet} */ (get("by") || "NodePool");
+    return facetNames.find(facet => facet === get("by")) ?? "NodePool";
   }
 
   /** Repaints single squares as long as every node keeps its place. @param {Set<string>} changed */

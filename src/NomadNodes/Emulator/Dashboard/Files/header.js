@@ -56,7 +56,7 @@ customElements.define("nn-header", class extends HTMLElement {
     render(this.#part(".counts"), model.isConnected
       ? html`${model.nodes.size === 0 && "no nodes"}${states.filter(state => counts[state]).map(state => html`
         <a href="#fleet?State=${state}" data-key="${state}" title="Show these nodes"><i class="dot ${state}"></i><b>${counts[state].toLocaleString("en")}</b> ${state}</a>`)}`
-      : html`<span class="badge error">not connected</span>`);
+      : html`<span class="badge error">not connected</span>${connectionAdvice()}`);
   }
 
   #showCluster() {
@@ -95,6 +95,13 @@ customElements.define("nn-header", class extends HTMLElement {
     if (time) time.textContent = dateText(clusterTime());
   }
 });
+
+function connectionAdvice() {
+  const error = model.connectionError;
+  if (!error) return "";
+  if (error.cause === 404 && cluster) return html`<span class="advice">The cluster ${cluster} does not exist. Create it again, or <a href="?#state">open the default cluster</a>.</span>`;
+  return html`<span class="advice">${error.cause ? error.message : "The server does not respond. Start it again, and this page continues by itself."}</span>`;
+}
 
 const panels = /** @type {Record<string, {text: string, count?: () => number}>} */ ({
   fleet: { text: "Nodes" },

@@ -23,7 +23,7 @@ export async function addNodes(pool) {
     <label>Class <input name="NodeClass"></label>
     <label>Join after ${durationInput("JoinAfter")}</label>
     <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Add", async ({ Count, Name, JoinAfter, ReadyAfter, ...others }) => {
-    const Nodes = namesFor(Name.trim(), Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" }));
+    const Nodes = namesFor(Name, Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" }));
     const body = { Nodes, Fill: true, JoinAfter: JoinAfter || undefined, ReadyAfter: ReadyAfter || undefined };
     // Later commands name these nodes by the IDs that the server has chosen.
     const withIds = (/** @type {{Nodes: {ID: string}[]}} */ added) =>

@@ -14,6 +14,7 @@ import "./jobs.js";
 import "./state.js";
 import "./messages.js";
 import "./json-links.js";
+import "./double-clicks.js";
 import { follow } from "./feed.js";
 
 follow();

@@ -59,19 +59,18 @@ customElements.define("nn-state", class extends HTMLElement {
         break;
       }
       case "save": {
-        const form = await ask("Save a snapshot", html`<label>Name <input name="Name" pattern="[A-Za-z0-9._\\-]{1,128}" value="${newSnapshotName()}" required autofocus></label>`, "Save");
-        if (!form) break;
-        const isNew = model.snapshots.every(({ Name }) => Name !== form.Name);
-        if (isNew || await confirm(`Replace ${form.Name}`, "A snapshot has this name. Its state is lost.", "Replace")) await act("PUT", `/_emulator/snapshots/${form.Name}`);
+        const field = html`<label>Name <input name="Name" pattern="[A-Za-z0-9._\\-]{1,128}" title="Up to 128 letters, digits, dots, hyphens and underscores" value="${newSnapshotName()}" required autofocus></label>`;
+        await ask("Save a snapshot", field, "Save", async form => {
+          const isNew = model.snapshots.every(({ Name }) => Name !== form.Name);
+          return (isNew || await confirm(`Replace ${form.Name}`, "A snapshot has this name. Its state is lost.", "Replace")) && act("PUT", `/_emulator/snapshots/${form.Name}`);
+        });
         break;
       }
-      case "create": {
-        const form = await ask("Create a cluster", html`
-          <label>Name <input name="Name" pattern="[A-Za-z0-9]([A-Za-z0-9\\-]{0,61}[A-Za-z0-9])?" required autofocus></label>
-          <label>Seed <select name="Seed">${seeds.map(seed => html`<option>${seed}</option>`)}</select></label>`, "Create");
-        if (form) await act("POST", `/_emulator/clusters/${form.Name}`, { Seed: form.Seed });
+      case "create":
+        await ask("Create a cluster", html`
+          <label>Name <input name="Name" pattern="[A-Za-z0-9]([A-Za-z0-9\\-]{0,61}[A-Za-z0-9])?" title="Up to 63 letters, digits and hyphens, with no hyphen at either end" required autofocus></label>
+          <label>Seed <select name="Seed">${seeds.map(seed => html`<option>${seed}</option>`)}</select></label>`, "Create", form => act("POST", `/_emulator/clusters/${form.Name}`, { Seed: form.Seed }));
         break;
-      }
       case "download": {
         const response = await readForAction("/_emulator/state");
         if (!response) break;
