@@ -38,8 +38,8 @@ withPage("nodes are filtered, selected and drained, until nothing is left on the
   assert.ok(allocations.filter(alloc => alloc.DesiredStatus === "run").every(alloc => alloc.NodeName !== NodeName));
 });
 
-withPage("the dashboard reads the JSON of Linux servers", async (page, server) => {
-  await server.send("POST", "/_emulator/reset", { NomadVersion: "2.0-linux" });
+withPage("the dashboard reads the JSON of macOS servers", async (page, server) => {
+  await server.send("POST", "/_emulator/reset", { NomadVersion: "2.0-macos" });
   await server.send("PUT", "/v1/node/pools", { Name: "edge", Description: "Far away" });
   await server.send("PUT", "/v1/jobs", { Job: web });
 
