@@ -26,14 +26,17 @@ public sealed class RealisticTests
         Assert.Equal((All, ""), (await ObserveAsync(nomad), await ObserveAsync(fast)));
     }
 
-    [Fact]
-    public async Task ClockAtTheStart_Decides_AndPausingChangesNothing()
+    [Theory]
+    [InlineData(ClockMode.Manual)]
+    [InlineData(ClockMode.Scaled)]
+    public async Task ClockAtTheStart_Decides_AndPausingChangesNothing(ClockMode clock)
     {
         await using var nomad = await NomadServer.StartAsync();
-        await using var manual = await nomad.Clusters.CreateAsync("manual", o => o.Clock = ClockMode.Manual);
+        await using var other = await nomad.Clusters.CreateAsync("other", o => o.Clock = clock);
         await nomad.Clock.SetAsync(ClockMode.Manual);
+        await other.Clock.SetAsync(ClockMode.Manual);
 
-        Assert.Equal(("", All), (await ObserveAsync(nomad), await ObserveAsync(manual)));
+        Assert.Equal(("", All), (await ObserveAsync(nomad), await ObserveAsync(other)));
     }
 
     [Fact]

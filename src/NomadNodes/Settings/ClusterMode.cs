@@ -43,8 +43,8 @@ internal sealed class CurrentMode(ServerSettings settings, bool followsProvider 
     /// <summary>Gets the settings of the cluster with the version that its agent reports.</summary>
     public ServerSettings Settings => settings.Reporting(Value.Version);
 
-    // A test can skip the waits of a manual clock. The clock at the start counts, so that pausing a running one changes no behaviour.
-    private bool IsRealistic => Value.Realistic ?? (followsProvider || settings.Clock.Mode is ClockMode.Manual);
+    // Nobody can shorten the waits of a real clock. The clock at the start counts, so that pausing a running one changes no behaviour.
+    private bool IsRealistic => Value.Realistic ?? (followsProvider || settings.Clock.Mode is not ClockMode.Real);
 
     // A test that asks for the realistic mode gets all of it, also from a server whose settings file lists each part as false.
     private bool IsOn(bool? part) => Value.Realistic is true || (part ?? IsRealistic);

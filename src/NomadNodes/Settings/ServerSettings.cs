@@ -248,8 +248,8 @@ public sealed record SimulationSettings
 
     /// <summary>
     /// Gets whether <see cref="UseJobTimes"/>, <see cref="RejoinAfterPurge"/> and a <see cref="MetaDelay"/> apply as on a real cluster.
-    /// With null, a cluster that starts with a manual clock is realistic. True overrides the two switches, and false turns none of them
-    /// off. A reset can override this setting.
+    /// With null, a cluster that starts with a manual or scaled clock is realistic. True overrides the two switches, and false turns none
+    /// of them off. A reset can override this setting.
     /// </summary>
     public bool? Realistic { get; init; }
 

@@ -34,7 +34,7 @@ internal static class ClusterDocs
             * The body has the fields of a reset, except for `Document`, `BootstrapSecret` and `Waits`. It also has a `Port` and a `Clock`.
               `Waits` belongs in the `Clock`, whose `Now` is the start time of a manual clock. A reset of the cluster returns to these
               values.
-            * A cluster with a manual clock is [realistic](clients.md#realistic-mode), unless `Realistic` is false.
+            * A cluster with a manual or scaled clock is [realistic](clients.md#realistic-mode), unless `Realistic` is false.
             * If the `Port` is in use, the call returns 409. Without a `Port`, the `Address` is `http://` followed by the `Host`.
             * The `Host` has the port at which you have reached the server, such as the published port of a container.
             * The header takes precedence over the host name, and a request that names an unknown cluster gets 404. The host name works with
