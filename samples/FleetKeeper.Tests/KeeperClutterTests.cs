@@ -31,6 +31,6 @@ public sealed class KeeperClutterTests
         await nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 }

@@ -49,7 +49,7 @@ public sealed class KeeperSweepTests
         await nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [AttributeUsage(AttributeTargets.Method)]

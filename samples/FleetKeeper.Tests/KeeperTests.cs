@@ -30,7 +30,7 @@ public sealed class KeeperTests
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
         await nomad.Faults.ShouldHaveAppliedAsync();
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class KeeperTests
             var keeper = fleet.StartKeeper();
             await nomad.Clock.RunUntilAsync(keeper, async () => (await nomad.Nodes.ListAsync("Meta.image == v1")).Count == 0, Hour);
 
-            await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+            await nomad.Warnings.ShouldBeEmptyAsync();
             return [.. (await nomad.History.GetAsync()).Changes.Select(change => $"{change.Time:O} {change.Name} {change.Change}")];
         }
     }
@@ -70,7 +70,7 @@ public sealed class KeeperTests
 
         Assert.Equal(3, (await fleet.ListAsync()).Length);
         Assert.Equal(6, (await nomad.Jobs.AllocationsAsync("web")).Count(allocation => allocation.ClientStatus == "running"));
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed class RollingDrainTests : IAsyncLifetime
 
         await _nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await _nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
-        await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await _nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [Fact]

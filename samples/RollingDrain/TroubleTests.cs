@@ -32,7 +32,7 @@ public sealed class TroubleTests : IAsyncLifetime
     {
         await _nomad.Clock.RunAsync(RunWorkerAsync());
 
-        await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await _nomad.Warnings.ShouldBeEmptyAsync();
         Assert.Null(await _nomad.Nodes.FindOrNullAsync(_node));
     }
 
@@ -47,7 +47,7 @@ public sealed class TroubleTests : IAsyncLifetime
 
         await _nomad.Clock.RunAsync(RunWorkerAsync(), atMost: TimeSpan.FromMinutes(10));
 
-        await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await _nomad.Warnings.ShouldBeEmptyAsync();
         Assert.Null(await _nomad.Nodes.FindOrNullAsync(_node));
     }
 

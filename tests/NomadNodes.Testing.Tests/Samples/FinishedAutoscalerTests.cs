@@ -67,7 +67,7 @@ public sealed class FinishedAutoscalerTests : IAsyncLifetime
     {
         await _nomad.Clock.RunUntilAsync(_scaler.ExecuteTask!, async () => await _nomad.Nodes.FindOrNullAsync(_busy) is null, Limit);
 
-        await _nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await _nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [Fact]

@@ -3,10 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Samples;
 
-/// <summary>
-/// The samples whose tests get their server from nomadnodes exec. A warning fails them. Unlike in <see cref="ScriptSampleTests"/>, they
-/// meet the JSON of Linux servers.
-/// </summary>
+/// <summary>The samples whose tests get their server from nomadnodes exec. A warning or a hint fails them.</summary>
 [Trait("Suite", "Full")]
 public sealed class ExecSampleTests
 {
@@ -24,7 +21,7 @@ public sealed class ExecSampleTests
         var (code, output) = await Command.RunAsync(
             Repository.PathOf("samples", sample),
             [],
-            [.. directory.Program, "exec", "--strict", "--", .. command]);
+            [.. directory.Program, "exec", "--strict-hints", "--", .. command]);
 
         Assert.True(code == 0, output);
         Assert.Contains(sign, output, StringComparison.Ordinal);

@@ -31,7 +31,7 @@ public sealed class RebootSampleTests : IDisposable
             send v1/nodes | jq -e 'map(select(.SchedulingEligibility == "eligible").Name) == ["alpha"]'
             """;
 
-        var summary = (await _scripts.RunAsync(0, Setup + Script, "--strict")).Split('\n');
+        var summary = (await _scripts.RunAsync(0, Setup + Script)).Split('\n');
 
         Assert.Equal(
             "alpha: drained, rebooted, ends ready and eligible",
@@ -47,7 +47,7 @@ public sealed class RebootSampleTests : IDisposable
         sh "$sample/reboot.sh"
         send '_emulator/history/check/unavailable-at-most?count=1'
         send v1/nodes | jq -e 'all(.SchedulingEligibility == "eligible" and .LastDrain.Status == "complete")'
-        """, "--strict");
+        """);
 
     [ToolsFact("sh", "curl", "jq")]
     public Task SlowShutdownAndBoot_AreAwaited_WhileTheNodeStaysReady() => _scripts.RunAsync(0, Setup + """
@@ -62,5 +62,5 @@ public sealed class RebootSampleTests : IDisposable
         test ! -e stopping
         test "$(send _emulator/node/$beta | jq .JoinsAt)" = null
         send '_emulator/history/check/unavailable-at-most?count=1'
-        """, "--strict", "--Simulation:HeartbeatGrace", "10m");
+        """, "--Simulation:HeartbeatGrace", "10m");
 }

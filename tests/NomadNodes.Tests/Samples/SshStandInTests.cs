@@ -82,7 +82,7 @@ public sealed partial class SshStandInTests : IDisposable
         var calls = CallWithBody().Matches(advice).Select(call => call.Result("send _emulator/node/$$node/$1 -X PUT -d '$2'\n")).ToList();
 
         Assert.NotEmpty(calls);
-        return _scripts.RunAsync(0, $"{Setup}drain; await\n{string.Concat(calls)}sleep 2m; ssh alpha sudo reboot", "--strict");
+        return _scripts.RunAsync(0, $"{Setup}drain; await\n{string.Concat(calls)}sleep 2m; ssh alpha sudo reboot");
     }
 
     [ToolsFact("sh", "curl", "jq")]

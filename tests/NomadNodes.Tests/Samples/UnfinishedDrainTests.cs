@@ -37,7 +37,7 @@ public sealed class UnfinishedDrainTests : IDisposable
     [InlineData("hook.sh", "boot")]
     [InlineData("reboot.sh", "")]
     public Task Script_WaitsUntilTheTasksHaveStopped(string script, string nextStep) =>
-        _scripts.RunAsync(0, $"{WithTrouble(script, Force)}\n{nextStep}", "--strict-hints", "--Simulation:StopDelay", "2m");
+        _scripts.RunAsync(0, $"{WithTrouble(script, Force)}\n{nextStep}", "--Simulation:StopDelay", "2m");
 
     [ToolsTheory("sh", "curl", "jq")]
     [InlineData("hook.sh")]
@@ -59,7 +59,7 @@ public sealed class UnfinishedDrainTests : IDisposable
         set -- alpha
         . '{{Repository.PathOf("samples", "shell", "drain.sh")}}'
         boot
-        """, "--strict");
+        """);
 
     /// <summary>Runs a sample for alpha, and the trouble after each of its requests for a drain.</summary>
     private static string WithTrouble(string script, string trouble) => $$"""
