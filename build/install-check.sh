@@ -150,7 +150,10 @@ done
 cd ~
 run docs/aspnet.md "Create the projects"
 python3 "$repository/build/save-guide.py" . "$repository/docs/aspnet.md" >"$log"
-run docs/aspnet.md "See the server's log"
+server_log="See the server's log"
+change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$server_log"
+change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$server_log" 2
+run docs/aspnet.md "$server_log" 3
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 printed 'Passed SweepTests\.'
 printed 'Passed EndpointSweepTests\.'

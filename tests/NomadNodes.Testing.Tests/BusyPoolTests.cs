@@ -143,7 +143,6 @@ public sealed class BusyPoolTests
     public Task Test_CanBeSwept()
     {
         var run = GuideTests.InSweep(RunOf("correct"), Test, """
-            (o.Server.NomadVersion, o.Server.Realistic) = ("2.0-linux", true);
             (o.Only, o.RequireAll) = ("WRITE /v1/node/:id/drain#2:crash-after", true);
             """);
 

@@ -21,6 +21,7 @@ public sealed class CancelledDrainTests
         StopsWithAnError,
         WaitsForCompletion,
         WaitsForIneligible,
+        WaitsForIneligibleAndChecksTheDrain,
     }
 
     [Theory]
@@ -30,13 +31,18 @@ public sealed class CancelledDrainTests
     [InlineData(Reaction.StopsWithAnError, null, null)]
     [InlineData(Reaction.WaitsForCompletion, Hangs, Hangs)]
     [InlineData(Reaction.WaitsForIneligible, Hangs, Terminated)]
+    [InlineData(Reaction.WaitsForIneligibleAndChecksTheDrain, Hangs, null)]
     public async Task Recipe_PassesOnlyACorrectService(Reaction reaction, string? failureIfEligible, string? failureIfIneligible)
     {
-        await ShouldEndWithAsync(failureIfEligible, FollowRecipeAsync(reaction, markEligible: true));
-        await ShouldEndWithAsync(failureIfIneligible, FollowRecipeAsync(reaction, markEligible: false));
+        // Unlike a service that polls, one that blocks would see the node between two writes of the test.
+        foreach (var blocks in new[] { false, true })
+        {
+            await ShouldEndWithAsync(failureIfEligible, FollowRecipeAsync(reaction, blocks, markEligible: true));
+            await ShouldEndWithAsync(failureIfIneligible, FollowRecipeAsync(reaction, blocks, markEligible: false));
+        }
     }
 
-    private static async Task FollowRecipeAsync(Reaction reaction, bool markEligible)
+    private static async Task FollowRecipeAsync(Reaction reaction, bool blocks, bool markEligible)
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         var old = await nomad.Nodes.AddAsync(2);
@@ -47,12 +53,15 @@ public sealed class CancelledDrainTests
         var node = old[0];
         List<string> terminated = [];
 
-        var service = new Service(http, nomad.Clock.Provider, TerminateAsync, reaction).RetireAsync(old.Select(one => one.ID));
+        var service = new Service(http, nomad.Clock.Provider, TerminateAsync, reaction, blocks).RetireAsync(old.Select(one => one.ID));
         await nomad.Clock.RunUntilAsync(service, async () => (await nomad.Nodes.GetAsync(node.ID)).Drain);
-        await nomad.Nodes.CancelDrainAsync(node.ID);
         if (markEligible)
         {
-            await nomad.Nodes.SetEligibilityAsync(node.ID, eligible: true);
+            await nomad.Nodes.CancelDrainAsync(node.ID, markEligible: true);
+        }
+        else
+        {
+            await nomad.Nodes.CancelDrainAsync(node.ID, markEligible: false);
         }
 
         var error = await Record.ExceptionAsync(() => nomad.Clock.RunForAsync(service, TimeSpan.FromMinutes(8)));
@@ -69,7 +78,7 @@ public sealed class CancelledDrainTests
         }
 
         await nomad.History.ShouldHaveBeenBelowAtMostAsync("web", TimeSpan.FromSeconds(75));
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
 
         Task TerminateAsync(string id)
         {
@@ -78,7 +87,7 @@ public sealed class CancelledDrainTests
         }
     }
 
-    private sealed class Service(HttpClient nomad, TimeProvider time, Func<string, Task> terminate, Reaction reaction)
+    private sealed class Service(HttpClient nomad, TimeProvider time, Func<string, Task> terminate, Reaction reaction, bool blocks)
     {
         public async Task RetireAsync(IEnumerable<string> ids)
         {
@@ -101,16 +110,19 @@ public sealed class CancelledDrainTests
             using var response = await nomad.PostAsJsonAsync($"/v1/node/{id}/drain", new { DrainSpec = new { Deadline = 0 } });
             response.EnsureSuccessStatusCode();
             var timeout = time.GetUtcNow().AddMinutes(5);
+            var query = "";
             while (true)
             {
-                await Task.Delay(TimeSpan.FromSeconds(30), time);
-                var node = (await nomad.GetFromJsonAsync<JsonNode>($"/v1/node/{id}"))!;
+                await (blocks ? Task.CompletedTask : Task.Delay(TimeSpan.FromSeconds(30), time));
+                var node = (await nomad.GetFromJsonAsync<JsonNode>($"/v1/node/{id}{query}"))!;
+                query = blocks ? $"?index={node["ModifyIndex"]}&wait=30s" : "";
                 var isComplete = (string?)node["LastDrain"]!["Status"] == "complete";
                 var isOver = reaction switch
                 {
                     Reaction.GoesOnAfterATimeout => isComplete || time.GetUtcNow() > timeout,
                     Reaction.WaitsForCompletion => isComplete,
-                    Reaction.WaitsForIneligible => node["DrainStrategy"] is null && (string?)node["SchedulingEligibility"] == "ineligible",
+                    Reaction.WaitsForIneligible or Reaction.WaitsForIneligibleAndChecksTheDrain =>
+                        node["DrainStrategy"] is null && (string?)node["SchedulingEligibility"] == "ineligible",
                     _ => node["DrainStrategy"] is null,
                 };
                 if (isOver)

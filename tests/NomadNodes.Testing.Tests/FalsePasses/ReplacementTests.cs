@@ -1,5 +1,6 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
@@ -11,7 +12,6 @@ namespace NomadNodes.Testing.Tests.FalsePasses;
 public sealed class ReplacementTests
 {
     private const string TwoAreMissing = "never to run fewer than 2";
-    private const string AllocationsOfJobs = "/v1/job/*/allocations";
 
     [Theory]
     [InlineData(ReplacementWait.BeforeTheTermination, null)]
@@ -66,12 +66,10 @@ public sealed class ReplacementTests
 
     /// <summary>The service reads the job, and then its allocations. A rule for both reads hides a bug in the second one.</summary>
     [Theory]
-    [InlineData(ReplacementWait.BeforeTheTermination, AllocationsOfJobs, null)]
     [InlineData(ReplacementWait.BeforeTheTermination, "/v1/job/api", null)]
-    [InlineData(ReplacementWait.TakesAnErrorForSuccess, AllocationsOfJobs, TwoAreMissing)]
     [InlineData(ReplacementWait.TakesAnErrorForSuccess, "/v1/job/*", null)]
     [InlineData(ReplacementWait.TakesAnErrorForAStoppedJob, "/v1/job/api", TwoAreMissing)]
-    [InlineData(ReplacementWait.TakesAnErrorForAStoppedJob, AllocationsOfJobs, null)]
+    [InlineData(ReplacementWait.TakesAnErrorForAStoppedJob, "/v1/job/*/allocations", null)]
     public async Task FaultRule_FindsAnErrorThatCountsAsSuccess_IfOnlyThatReadFails(ReplacementWait wait, string path, string? failure)
     {
         await using var nomad = await StartAsync();
@@ -82,12 +80,21 @@ public sealed class ReplacementTests
         await nomad.Faults.ShouldHaveAppliedAsync();
     }
 
-    [Fact]
-    [Trait("Suite", "Plain")]
-    public void FaultRule_IsThatOfThePage() => Assert.Contains(
-        $$"""{"Path": "{{AllocationsOfJobs}}", "Status": 500, "For": "1m"}""",
-        File.ReadAllText(Repository.PathOf("docs", "false-passes.md")),
-        StringComparison.Ordinal);
+    [Theory]
+    [InlineData(ReplacementWait.BeforeTheTermination, null)]
+    [InlineData(ReplacementWait.TakesAnErrorForSuccess, TwoAreMissing)]
+    public async Task FaultRuleOfThePage_FindsAnErrorThatCountsAsSuccess(ReplacementWait wait, string? failure)
+    {
+        await using var nomad = await StartAsync();
+        using var http = nomad.CreateClient();
+        var page = await File.ReadAllTextAsync(Repository.PathOf("docs", "false-passes.md"));
+        var rule = JsonNode.Parse(Regex.Match(page, @"\[fault rule]\S+ such as `(.+?)`").Groups[1].Value);
+
+        await ShouldEndWithAsync(
+            failure, FollowRecipeAsync(nomad, () => DisturbWaitAsync(nomad, wait, () => http.PostAsJsonAsync("/_emulator/faults", rule))));
+
+        Assert.NotEqual(0, Assert.Single(await nomad.Faults.ListAsync()).Applied);
+    }
 
     [Fact]
     public async Task Outage_HidesAnErrorThatCountsAsSuccess()
@@ -191,7 +198,7 @@ public sealed class ReplacementTests
             await nomad.History.ShouldHaveDrainedWithoutForceAsync();
         }
 
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     /// <summary>Starts the service, injects a failure while it waits for the replacement, and returns its task.</summary>

@@ -48,7 +48,7 @@ public sealed class UndoTests
         order.SetResult();
         await nomad.Clock.RunAsync(service);
 
-        await nomad.Warnings.ShouldBeEmptyAsync(hints: true);
+        await nomad.Warnings.ShouldBeEmptyAsync();
         return before.SequenceEqual(await ListEligibilityAsync(nomad));
     }
 

@@ -65,7 +65,7 @@ public sealed class SweptFirstTestTests
     private static GuideRun SweepOf(string check, string option)
     {
         var run = Guide.RunsOf("first-test.md")[^1];
-        return GuideTests.InSweep(run, Test, $"o.Server.Realistic = true; {option};")
+        return GuideTests.InSweep(run, Test, $"{option};")
             .With(Service, run.Files[Service], CorrectService)
             .With(Test, "await nomad.Nodes.AddAsync(2, ", "var old = await nomad.Nodes.AddAsync(2, ")
             .With(Test, "await nomad.Clock.RunAsync(new Maintenance(http).DrainOldNodesAsync());", """
