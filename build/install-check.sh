@@ -150,10 +150,10 @@ done
 cd ~
 run docs/aspnet.md "Create the projects"
 python3 "$repository/build/save-guide.py" . "$repository/docs/aspnet.md" >"$log"
-server_log="See the server's log"
-change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$server_log"
-change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$server_log" 2
-run docs/aspnet.md "$server_log" 3
+log_section="See the server's log"
+change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section"
+change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section" 2
+run docs/aspnet.md "$log_section" 3
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 printed 'Passed SweepTests\.'
 printed 'Passed EndpointSweepTests\.'
