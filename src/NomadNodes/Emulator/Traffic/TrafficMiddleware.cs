@@ -46,7 +46,7 @@ internal sealed class TrafficMiddleware(
         if (request.IsOfClient)
         {
             // The time for which a step holds the request is no pause of the client.
-            return MatchAndRunAsync(context, request, loops.Now, next);
+            return AdmitAsync(new Exchange(context, request, Arrived: loops.Now), next);
         }
 
         if (silent.Contains(request.Machine))
@@ -59,56 +59,55 @@ internal sealed class TrafficMiddleware(
         return next(context);
     }
 
-    private Task MatchAndRunAsync(HttpContext context, ClassifiedRequest request, Instant arrived, RequestDelegate next)
+    /// <summary>Counts a client's request as open, as soon as no step of the clock holds it.</summary>
+    private Task AdmitAsync(Exchange exchange, RequestDelegate next)
     {
         if (!open.Step.IsCompleted)
         {
-            return RunAfterStepAsync(context, request, arrived, next);
+            return AdmitAfterStepAsync(exchange, next);
         }
 
         // A test can advance the clock as soon as the journal shows the request, so the wait counts from before that.
+        var (context, request, _) = exchange;
         if (waits.Waits is ClockWaits.Virtual && clock is { Mode: ClockMode.Manual, IsFollowing: false })
         {
             context.Features.Set(new Arrival(clock.GetTimestamp()));
         }
 
         // What follows can outlast a pause of the clock: the first request builds the table of routes, and a rule can wait for the body.
-        var begun = open.Begin();
+        exchange.Begun = open.Begin();
         request.Route = routes.Of(request.Target);
         if (silent.Contains(request.Machine))
         {
             // The call closes the connection. No rule responds in its place, and no planned failure is used up.
-            return RunAsync(context, request, arrived, begun, fault: null, next);
+            return ServeAsync(exchange, next);
         }
 
         var planned = points.Arrive(context, request);
-        return planned is null && faults.IsEmpty
-            ? RunAsync(context, request, arrived, begun, fault: null, next)
-            : RunWithRulesAsync(context, request, arrived, begun, planned, next);
+        return planned is null && faults.IsEmpty ? ServeAsync(exchange, next) : ServeWithRulesAsync(exchange, planned, next);
     }
 
-    private async Task RunAfterStepAsync(HttpContext context, ClassifiedRequest request, Instant arrived, RequestDelegate next)
+    private async Task AdmitAfterStepAsync(Exchange exchange, RequestDelegate next)
     {
         await open.Step;
-        await MatchAndRunAsync(context, request, arrived, next);
+        await AdmitAsync(exchange, next);
     }
 
     /// <param name="planned">The failure that a sweep has planned for the request, or null.</param>
-    private async Task RunWithRulesAsync(
-        HttpContext context, ClassifiedRequest request, Instant arrived, Moment? begun, AppliedFault? planned, RequestDelegate next)
+    private async Task ServeWithRulesAsync(Exchange exchange, AppliedFault? planned, RequestDelegate next)
     {
-        var fault = await SelectAsync(context, request, planned);
-        await StartTroubleAsync(context, planned);
-        await StartTroubleAsync(context, fault);
-        await RunAsync(context, request, arrived, begun, fault, next);
+        exchange.Fault = await SelectFaultAsync(exchange.Context, exchange.Request, planned);
+        await StartTroubleAsync(exchange.Context, planned);
+        await StartTroubleAsync(exchange.Context, exchange.Fault);
+        await ServeAsync(exchange, next);
     }
 
     /// <summary>Selects the fault that decides the response: the planned failure, or a rule of the test.</summary>
-    private async ValueTask<AppliedFault?> SelectAsync(HttpContext context, ClassifiedRequest request, AppliedFault? planned)
+    private async ValueTask<AppliedFault?> SelectFaultAsync(HttpContext context, ClassifiedRequest request, AppliedFault? planned)
     {
         if (planned is null or { Rule.StartsTrouble: true })
         {
-            return await MatchAsync(context, request);
+            return await MatchRuleAsync(context, request);
         }
 
         // A match uses up a rule, so the rules are asked only if the planned failure could let a refused request take effect.
@@ -117,7 +116,7 @@ internal sealed class TrafficMiddleware(
             return planned;
         }
 
-        var own = await MatchAsync(context, request);
+        var own = await MatchRuleAsync(context, request);
         if (own is not { Rule.RefusesRequest: true })
         {
             own?.Withdraw();
@@ -128,7 +127,7 @@ internal sealed class TrafficMiddleware(
         return own;
     }
 
-    private async ValueTask<AppliedFault?> MatchAsync(HttpContext context, ClassifiedRequest request)
+    private async ValueTask<AppliedFault?> MatchRuleAsync(HttpContext context, ClassifiedRequest request)
     {
         var token = recorder.TokenOf(context.Request);
         var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [.. context.Request.Headers], token)
@@ -155,7 +154,7 @@ internal sealed class TrafficMiddleware(
         // The start fails if the cluster was reset or is stopping. The request then gets the usual error for that.
         var start = condition.TryStartAsync(fault.Rule);
         await ((Task)start).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (start.IsCompletedSuccessfully && await start)
+        if (start is { IsCompletedSuccessfully: true, Result: true })
         {
             fault.Confirm();
             if (fault.Rule.Election)
@@ -165,32 +164,10 @@ internal sealed class TrafficMiddleware(
         }
     }
 
-    /// <param name="begun">The result of <see cref="OpenRequests.Begin"/>.</param>
-    private Task RunAsync(
-        HttpContext context, ClassifiedRequest request, Instant arrived, Moment? begun, AppliedFault? fault, RequestDelegate next)
+    private Task ServeAsync(Exchange exchange, RequestDelegate next)
     {
-        if (begun is not null)
-        {
-            open.Queues.Observe(context);
-        }
-
-        detectors.OnArrived(context, request);
-        var call = calls.Begin(context, request, fault);
-        var entry = recorder.Begin(context, request, recorder.TokenOf(context.Request), fault);
-        call?.Entry = entry;
-        fault?.Entry = entry;
-        var body = request.CanHaveBody ? new SentBody(context, entry, detectors) : null;
-        if (body is not null)
-        {
-            context.Features.Set<IBodyRecorder>(body);
-        }
-
-        recorder.SetCause(context, request, entry);
-        var exchange = new Exchange(context, request, entry, fault, body, begun, arrived, call);
-        var endpoint = request.IsWrite && entry is not null ? RequestRecorder.NoteAcceptance(entry, next) : next;
-        var response = call is not null ? calls.RunAsync(call, endpoint)
-            : fault is not null ? FaultResponse.SendAsync(context, fault, FaultDelays.InRealTime(fault), endpoint)
-            : endpoint(context);
+        Begin(exchange);
+        var response = RespondAsync(exchange, next);
         if (!response.IsCompletedSuccessfully)
         {
             return EndAfterAsync(response, exchange);
@@ -198,6 +175,44 @@ internal sealed class TrafficMiddleware(
 
         End(exchange, isLost: false);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Shows the request to the detectors, the condition and the journal.</summary>
+    private void Begin(Exchange exchange)
+    {
+        var (context, request, _) = exchange;
+        if (exchange.Begun is not null)
+        {
+            open.Queues.Observe(context);
+        }
+
+        detectors.OnArrived(context, request);
+        exchange.Call = calls.Begin(context, request, exchange.Fault);
+        exchange.Entry = recorder.Begin(context, request, recorder.TokenOf(context.Request), exchange.Fault);
+        exchange.Call?.Entry = exchange.Entry;
+        exchange.Fault?.Entry = exchange.Entry;
+        if (request.CanHaveBody)
+        {
+            exchange.Body = new SentBody(context, exchange.Entry, detectors);
+            context.Features.Set<IBodyRecorder>(exchange.Body);
+        }
+
+        recorder.SetCause(context, request, exchange.Entry);
+    }
+
+    private Task RespondAsync(Exchange exchange, RequestDelegate endpoint)
+    {
+        if (exchange is { Request.IsWrite: true, Entry: { } entry })
+        {
+            endpoint = RequestRecorder.NoteAcceptance(entry, endpoint);
+        }
+
+        return exchange switch
+        {
+            { Call: { } call } => calls.RunAsync(call, endpoint),
+            { Fault: { } fault } => new FaultResponse(exchange.Context, fault, FaultDelays.InRealTime(fault)).SendAsync(endpoint),
+            _ => endpoint(exchange.Context),
+        };
     }
 
     private async Task EndAfterAsync(Task response, Exchange exchange)
@@ -223,38 +238,45 @@ internal sealed class TrafficMiddleware(
         }
     }
 
-    private void End(in Exchange exchange, bool isLost)
+    private void End(Exchange exchange, bool isLost)
     {
-        var (context, request, entry, fault, body, begun, arrived, call) = exchange;
         try
         {
-            if (entry is not null && !isLost)
+            if (exchange.Entry is { } entry && !isLost)
             {
-                UnreadBody.Peek(context, entry);
+                UnreadBody.Peek(exchange.Context, entry);
             }
         }
         finally
         {
-            var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
-            var end = isInjected || call?.IsClosed is true ? RequestEnd.Broken
-                : isLost ? RequestEnd.ClientLeft
-                : fault is { Rule.Status: not null, IsWithdrawn: false } ? RequestEnd.Supplied
-                : RequestEnd.Answered;
-            if (request.IsWatch && end is not RequestEnd.ClientLeft)
-            {
-                entry?.WatchEnd = clock.GetUtcNow();
-            }
-            else if (request is { IsWatch: true, IsStream: false })
-            {
-                entry?.WasClosedNearEndOfWait = request.IsNearEndOfWait(AgeOf(entry, arrived));
-            }
-
-            entry?.End();
-            var sent = body is { Bytes.IsEmpty: false } ? body.Bytes : entry?.Body?.Bytes ?? default;
-            detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end) { Call = call });
-            // A repetition after an injected failure is a retry that needs no time to pass, unless only time ends the rule.
-            open.End(context, request, body?.Bytes ?? default, isInjected && fault!.Rule.For is null ? null : begun);
+            Report(exchange, isLost);
         }
+    }
+
+    /// <summary>Shows the end of the request to the journal, the detectors and the steps of the clock.</summary>
+    private void Report(Exchange exchange, bool isLost)
+    {
+        var (context, request, arrived) = exchange;
+        var (entry, fault, body) = (exchange.Entry, exchange.Fault, exchange.Body?.Bytes ?? default);
+        var isInjected = fault is { Rule.MakesRequestFail: true, IsWithdrawn: false };
+        var end = isInjected || exchange.Call?.IsClosed is true ? RequestEnd.Broken
+            : isLost ? RequestEnd.ClientLeft
+            : fault is { Rule.Status: not null, IsWithdrawn: false } ? RequestEnd.Supplied
+            : RequestEnd.Answered;
+        if (request.IsWatch && end is not RequestEnd.ClientLeft)
+        {
+            entry?.WatchEnd = clock.GetUtcNow();
+        }
+        else if (request is { IsWatch: true, IsStream: false })
+        {
+            entry?.WasClosedNearEndOfWait = request.IsNearEndOfWait(AgeOf(entry, arrived));
+        }
+
+        entry?.End();
+        var sent = body.IsEmpty ? entry?.Body?.Bytes ?? default : body;
+        detectors.OnEnded(new ClientExchange(context, request, arrived, sent, end) { Call = exchange.Call });
+        // A repetition after an injected failure is a retry that needs no time to pass, unless only time ends the rule.
+        open.End(context, request, body, isInjected && fault!.Rule.For is null ? null : exchange.Begun);
     }
 
     /// <summary>Gets the longer of the real time and the cluster's time since the arrival, because a timeout can follow either.</summary>
@@ -266,15 +288,20 @@ internal sealed class TrafficMiddleware(
         return real > simulated ? real : simulated;
     }
 
-    private readonly record struct Exchange(
-        HttpContext Context,
-        ClassifiedRequest Request,
-        JournalEntry? Entry,
-        AppliedFault? Fault,
-        SentBody? Body,
-        Moment? Begun,
-        Instant Arrived,
-        ClientCall? Call);
+    /// <summary>A client's request, and what the steps have found for it.</summary>
+    private sealed record Exchange(HttpContext Context, ClassifiedRequest Request, Instant Arrived)
+    {
+        /// <summary>Gets or sets the result of <see cref="OpenRequests.Begin"/>.</summary>
+        public Moment? Begun { get; set; }
+
+        public AppliedFault? Fault { get; set; }
+
+        public ClientCall? Call { get; set; }
+
+        public JournalEntry? Entry { get; set; }
+
+        public SentBody? Body { get; set; }
+    }
 
     /// <summary>Keeps the body until the request ends, also if the journal is disabled.</summary>
     /// <param name="detectors">They see the body once, also if a held request reads it again.</param>
