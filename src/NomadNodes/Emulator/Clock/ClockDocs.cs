@@ -57,4 +57,21 @@ internal static class ClockDocs
               the time that it has reached.
             """,
     };
+
+    public static readonly EndpointDoc Sleep = ControlDocs.Call(
+        "Sleep on the cluster's clock",
+        "Your service calls this endpoint to [sleep on the clock](other-languages.md#sleep-on-the-clock) instead of in real time. The call "
+            + "returns when the duration has passed on the cluster's clock. It does not advance the clock.",
+        new BodyDoc("By is a duration, such as 500ms, 90s or 1h30m.", new Example("""{"By": "100ms"}""", typeof(SleepRequest))),
+        ControlDocs.Response(
+            "The cluster's time.", new Example("""{"Now": "2026-01-01T00:05:00+00:00", "Interrupted": false}""", typeof(SleepResponse))),
+        "By: 'soon' is not a valid duration. Use 0s to 87840h, such as 5m.") with
+    {
+        Details = """
+            * A step stops at the end of the sleep. Until then, the caller counts as waiting.
+            * The sleep has no jitter. Fault rules and conditions do not apply to it, and it does not appear in the journal.
+            * A reset makes the call return with `"Interrupted": true`. A restore does not change the remaining time.
+            * The call returns 503 if the server stops or restarts, or if the cluster is removed.
+            """,
+    };
 }

@@ -16,14 +16,13 @@ internal sealed class Explainer(
     OpenRequests open,
     ClusterWarnings warnings,
     Disturbances disturbances,
-    ServerSweep sweep,
     NodeAgentStates agents,
     SimulationLoop simulation,
     UnreadPageHints pages,
     FailedParts failed)
 {
     /// <param name="about">The ID of a job or a node that is listed first, or null.</param>
-    public Explanation Explain(string? about)
+    public Explanation Explain(string? about, string? plannedFailure)
     {
         var (state, now) = (store.Current, clock.GetUtcNow());
         var requests = new RequestFindings(journal, now, open.Begun - open.Ended);
@@ -54,7 +53,7 @@ internal sealed class Explainer(
             mode.Value.Simulation.ToString().ToLowerInvariant(),
             condition.View,
             [.. simulation.Failures, .. failed.Reasons],
-            sweep.Planned?.ToString(),
+            plannedFailure,
             disturbances.Read(),
             journal.Capacity == 0 ? null : requests.ToView(),
             [.. jobs],

@@ -11,10 +11,10 @@ internal static class ExplanationControlEndpoints
     public static void MapExplanation(this RouteGroupBuilder control) =>
         control.MapGet("/explanation", Show).Describe(() => ExplanationDocs.Show);
 
-    private static ControlResult<Explanation> Show(HttpRequest request, Explainer explainer)
+    private static ControlResult<Explanation> Show(HttpRequest request, Explainer explainer, ServerSweep sweep)
     {
         var query = new ControlQuery(request.Query, []);
         var about = query.Text("about");
-        return query.Errors.Count > 0 ? new ControlError(query.Errors) : explainer.Explain(about);
+        return query.Errors.Count > 0 ? new ControlError(query.Errors) : explainer.Explain(about, sweep.Planned?.ToString());
     }
 }

@@ -32,7 +32,7 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory 
             var report = await clusters.RehearseAsync(
                 saved.Parts.Time!.Value,
                 settings with { Seed = number },
-                rehearsal => rehearsal.RunAsync(saved, order, drain, request.ParsedLongest, cancellation));
+                (Rehearsal rehearsal) => rehearsal.RunAsync(saved, order, drain, request.ParsedLongest, cancellation));
             runs.Add(new RehearsalRun(report, order));
         }
 

@@ -80,7 +80,7 @@ internal static class StateDocumentReader
         if (document.Fleet is not null)
         {
             var fleet = CheckedJson.FindMember(root, nameof(StateDocument.Fleet))!.Value;
-            document = document with { Fleet = ScaleRequest.CompleteSeed(document.Fleet, fleet, errors) };
+            document = document with { Fleet = DocumentFleet.CompleteSeed(document.Fleet, fleet, errors) };
         }
 
         if (document.Index is null)

@@ -33,10 +33,10 @@ internal sealed class ClassifiedRequest
     /// <summary>Gets the path and the query as the client sent them.</summary>
     public string Target { get; }
 
-    /// <summary>Gets or sets the route, or an empty string. <see cref="TrafficMiddleware"/> sets it for a client's request.</summary>
+    /// <summary>Gets or sets the route, or an empty string. The middleware sets it for a client's request.</summary>
     public string Route { get; set; } = "";
 
-    /// <summary>Gets or sets the node at whose address the request has arrived, or null. <see cref="TrafficMiddleware"/> sets it.</summary>
+    /// <summary>Gets or sets the node at whose address the request has arrived, or null. The middleware sets it.</summary>
     public UuidKey? Machine { get; set; }
 
     /// <summary>Gets whether the path is one of Nomad's, and not an emulator path.</summary>
@@ -62,7 +62,7 @@ internal sealed class ClassifiedRequest
     /// <summary>Gets the index of a blocking query, or 0.</summary>
     public ulong Index { get; }
 
-    /// <summary>Gets whether the request is a <see cref="RequestSelector.Watch"/> for sweeps, checks and fault rules.</summary>
+    /// <summary>Gets whether the request is a watch for sweeps, checks and fault rules.</summary>
     public bool AsksToWait => IsStream || Index > 0;
 
     /// <summary>Gets whether the request waits for changes of the state: a blocking query or an event stream.</summary>

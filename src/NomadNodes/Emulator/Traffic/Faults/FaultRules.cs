@@ -170,27 +170,3 @@ internal sealed class FaultRules(Func<UuidKey, long, double> draw, SimulatedCloc
         }
     }
 }
-
-/// <param name="Rule">The rule with its name.</param>
-/// <param name="Matched">The number of matching requests.</param>
-/// <param name="Applied">The number of requests on which the rule has had its effect.</param>
-/// <param name="Unaffected">The number of requests that the rule has selected, and whose response it could not change.</param>
-/// <param name="IsSpent">Whether the rule can no longer apply, because its Count or its For is used up.</param>
-internal sealed record FaultCount(FaultRule Rule, long Matched, long Applied, long Unaffected, bool IsSpent)
-{
-    public string DescribeUnused() =>
-        $"The fault rule '{Rule.Name}' for requests {Rule.ToSelector().Describe()} was never applied"
-        + (Matched == 0 ? "." : $": {Matched} matched, but {Reason}.");
-
-    private string Reason => (Unaffected, Rule) switch
-    {
-        (0, { Skip: > 0 } or { Probability: < 1 }) => "Skip or Probability let them pass",
-        (0, _) => "they have no response yet",
-        (_, { AfterWrite: true }) => "the server rejected them, so there was no write to fail",
-        (_, { NoLeader: true }) => "they got their response before they needed the leader",
-        (_, { Truncate: not null }) => "their responses were not longer than Truncate",
-        (_, { StartsTrouble: true }) => "the server was already in that condition",
-        (_, { OnlyEditsHeaders: true }) => "their responses did not have the header that the rule changes",
-        _ => "their clients left before there was a response",
-    };
-}

@@ -9,7 +9,8 @@ namespace NomadNodes.Emulator;
 internal static class RequestControlEndpoints
 {
     private const string Off = "The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one.";
-    private const string Stopping = "The server is stopping.";
+
+    public static readonly ControlError Stopping = new(["The server is stopping."], StatusCodes.Status503ServiceUnavailable);
 
     public static void MapRequests(this RouteGroupBuilder control)
     {
@@ -52,7 +53,7 @@ internal static class RequestControlEndpoints
 
         var result = $"{page.Entries.Count} of {count} requests that match arrived within {DurationText.Of(timeout)}.";
         return page.IsEnded
-            ? new ControlError([Stopping], StatusCodes.Status503ServiceUnavailable)
+            ? Stopping
             : new ControlError(MissedRequests.Nearest(journal, query, result), StatusCodes.Status408RequestTimeout);
     }
 

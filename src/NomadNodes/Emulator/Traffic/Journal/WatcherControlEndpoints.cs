@@ -40,7 +40,7 @@ internal static class WatcherControlEndpoints
 
         if (lifetime.Stopping.IsCancellationRequested)
         {
-            return ClusterErrors.Stopping;
+            return RequestControlEndpoints.Stopping;
         }
 
         var result =

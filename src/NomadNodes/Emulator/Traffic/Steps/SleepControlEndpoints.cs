@@ -12,7 +12,7 @@ namespace NomadNodes.Emulator;
 internal static class SleepControlEndpoints
 {
     public static void MapSleep(this RouteGroupBuilder control) =>
-        control.MapPost("/clock/sleep", SleepAsync).Describe(() => StepDocs.Sleep);
+        control.MapPost("/clock/sleep", SleepAsync).Describe(() => ClockDocs.Sleep);
 
     private static async Task<ControlResult<SleepResponse>> SleepAsync(
         ControlBody<SleepRequest> body, Sleepers sleepers, SimulatedClock clock, ClusterLifetime lifetime, CancellationToken aborted)

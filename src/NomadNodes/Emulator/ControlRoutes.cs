@@ -6,13 +6,11 @@ using NomadNodes.Http;
 namespace NomadNodes.Emulator;
 
 /// <summary>Maps the control API under /_emulator, which tests use and which a real server does not have.</summary>
-internal static class ControlApi
+internal static class ControlRoutes
 {
-    public const string Prefix = "/_emulator";
-
     public static void MapControl(this IEndpointRouteBuilder app)
     {
-        var control = app.MapGroup(Prefix).WithTags("Control").WithMetadata(new ControlEndpoint())
+        var control = app.MapGroup(ControlApi.Prefix).WithTags("Control").WithMetadata(new ControlEndpoint())
             .RejectMisplacedParameters()
             .RejectMalformedArguments();
         control.MapServerStatus();
@@ -49,6 +47,3 @@ internal static class ControlApi
         control.MapDashboard();
     }
 }
-
-/// <summary>Marks the endpoints that <see cref="ControlGuard"/> protects.</summary>
-internal sealed class ControlEndpoint;

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Model;
 
 /// <summary>Names the requests that NomadNodes does not implement. A service that catches their 501 takes an unreal path.</summary>
 internal static class NotImplementedText
