@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Model;
 
 namespace NomadNodes.Cli;

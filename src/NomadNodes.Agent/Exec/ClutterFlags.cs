@@ -1,5 +1,5 @@
 using System.CommandLine;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clutter;
 using NomadNodes.Model;
 
 namespace NomadNodes.Cli.Exec;

@@ -1,4 +1,5 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.State;

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Cli.Exec;

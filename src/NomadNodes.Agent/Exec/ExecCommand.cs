@@ -1,5 +1,5 @@
 using System.CommandLine;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 

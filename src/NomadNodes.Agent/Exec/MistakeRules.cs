@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Hosting;
 
 namespace NomadNodes.Cli.Exec;

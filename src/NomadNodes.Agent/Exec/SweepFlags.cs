@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Sweeps;
 
 namespace NomadNodes.Cli.Exec;
 

@@ -1,4 +1,6 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Sweeps;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Settings;

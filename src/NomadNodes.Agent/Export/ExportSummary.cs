@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;

@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.StaticFiles;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Pages;
 
 namespace NomadNodes.Cli.Manual;
 

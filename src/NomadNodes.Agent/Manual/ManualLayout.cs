@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Model;
 using static System.Net.WebUtility;
 

@@ -1,5 +1,7 @@
 using Microsoft.AspNetCore.Http.HttpResults;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Dashboard;
+using NomadNodes.Emulator.Pages;
 
 namespace NomadNodes.Cli.Manual;
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Pages;
 
 namespace NomadNodes.Cli.OpenApi;
 

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
 namespace NomadNodes.Cli.OpenApi;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.OpenApi;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
 namespace NomadNodes.Cli.OpenApi;

@@ -6,7 +6,7 @@ using NomadNodes.Agent;
 using NomadNodes.Allocations;
 using NomadNodes.Authentication;
 using NomadNodes.Deployments;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Api;
 using NomadNodes.Evaluations;
 using NomadNodes.Events;
 using NomadNodes.Http;

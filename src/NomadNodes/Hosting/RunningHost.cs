@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.State;
 
 namespace NomadNodes.Hosting;

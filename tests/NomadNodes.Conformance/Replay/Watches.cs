@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Steps;
 using NomadNodes.Hosting;
 using NomadNodes.State;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Runtime.CompilerServices;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Hosting;
 using NomadNodes.State;
 using NomadNodes.Tests.Support;

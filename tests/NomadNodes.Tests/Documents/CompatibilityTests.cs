@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Routing;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Tests.Support;

@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Warnings;
 
 namespace NomadNodes.Tests.Documents;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Api;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Emulator;

@@ -1,5 +1,5 @@
 using System.Net;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.History;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 using NomadNodes.Tests.Simulation;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;

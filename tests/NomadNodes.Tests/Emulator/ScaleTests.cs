@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Hosting;
 using NomadNodes.Tests.Program;
 using NomadNodes.Tests.Support;

@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;

@@ -1,6 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Builder;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Http;
 using NomadNodes.Tests.Support;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clutter;
 using NomadNodes.Model;
 using NomadNodes.State;
 

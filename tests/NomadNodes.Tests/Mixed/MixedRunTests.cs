@@ -1,4 +1,5 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Tests.Simulation;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.OpenApi;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Tests.Emulator;

@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Hosting;
 using NomadNodes.Model;
 using NomadNodes.Settings;

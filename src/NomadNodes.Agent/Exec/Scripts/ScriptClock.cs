@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Scripts;
 using NomadNodes.Simulation;
 using NomadNodes.Storage;
 

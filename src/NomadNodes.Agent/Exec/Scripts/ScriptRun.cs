@@ -1,4 +1,5 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Scripts;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Hosting;
 
 namespace NomadNodes.Cli.Exec;

@@ -1,5 +1,5 @@
 using System.Collections;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Sweeps;
 
 namespace NomadNodes.Testing.Control;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Sweeps;
 
 namespace NomadNodes.Testing.Control;
 

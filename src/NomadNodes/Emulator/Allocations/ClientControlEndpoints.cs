@@ -1,11 +1,12 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Allocations;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Allocations;
 
 /// <summary>The endpoint with which tests advance the allocations of a node step by step.</summary>
 internal static class ClientControlEndpoints

@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Allocations;
 
 /// <summary>The body of PUT /_emulator/node/:id/client.</summary>
 internal sealed class ClientRequest : IControlRequest<ClientRequest>

@@ -1,9 +1,10 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Allocations;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Allocations;
 
 /// <summary>The endpoint that creates allocations without the scheduler.</summary>
 internal static class PlacementControlEndpoints

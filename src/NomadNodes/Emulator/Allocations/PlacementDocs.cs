@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Allocations;
 
 /// <summary>The API document of the endpoint that creates allocations.</summary>
 internal static class PlacementDocs

@@ -3,10 +3,14 @@ using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Dashboard;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Pages;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Api;
 
 /// <summary>
 /// Restricts the access to the control API. Web pages of other sites must never be able to use it, so only pages of this server, such as

@@ -1,9 +1,28 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Allocations;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Checks;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Clusters;
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Dashboard;
+using NomadNodes.Emulator.Feed;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Pages;
+using NomadNodes.Emulator.Rehearsals;
+using NomadNodes.Emulator.Replacements;
+using NomadNodes.Emulator.Seeding;
+using NomadNodes.Emulator.Steps;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Api;
 
 /// <summary>Maps the control API under /_emulator, which tests use and which a real server does not have.</summary>
 internal static class ControlRoutes

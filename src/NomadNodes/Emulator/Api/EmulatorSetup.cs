@@ -1,7 +1,27 @@
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Emulator.Checks;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Feed;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Pages;
+using NomadNodes.Emulator.Rehearsals;
+using NomadNodes.Emulator.Replacements;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Scripts;
+using NomadNodes.Emulator.Seeding;
+using NomadNodes.Emulator.Steps;
+using NomadNodes.Emulator.Sweeps;
+using NomadNodes.Emulator.Traffic;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Api;
 
 internal static class EmulatorSetup
 {

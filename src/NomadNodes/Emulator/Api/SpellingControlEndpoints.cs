@@ -2,10 +2,11 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Api;
 
 /// <summary>The endpoint that finds misspelled members in Nomad's objects. Nomad's own endpoints ignore them.</summary>
 internal static class SpellingControlEndpoints

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Api;
 
 /// <summary>The API document of status and health.</summary>
 internal static class StatusControlDocs

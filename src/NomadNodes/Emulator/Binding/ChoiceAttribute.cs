@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>Marks a string that takes the name of an enum value.</summary>
 [AttributeUsage(AttributeTargets.Property)]

@@ -1,7 +1,7 @@
 using FluentValidation;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 internal static class ChoiceRule
 {

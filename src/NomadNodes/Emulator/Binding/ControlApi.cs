@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 internal static class ControlApi
 {

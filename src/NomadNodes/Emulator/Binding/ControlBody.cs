@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http.Features;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>A type of request body that can be read and validated without the state of the cluster.</summary>
 internal interface IControlRequest<TSelf>

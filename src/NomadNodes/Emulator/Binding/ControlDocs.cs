@@ -1,6 +1,6 @@
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>
 /// The parts of the API document that all control endpoints share. A description links to a section of the manual as a page of docs/

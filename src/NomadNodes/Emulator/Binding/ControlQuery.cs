@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>Reads the parameters of a control call. If there are errors, the values must not be used.</summary>
 /// <param name="errors">Receives the validation errors.</param>

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>The result of a control call: an object with the warnings about the request's body, or errors.</summary>
 internal sealed class ControlResult<T> : IResult

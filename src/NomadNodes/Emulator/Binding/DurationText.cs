@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>Converts durations in requests and responses of the control API, which have Go's form, such as <c>1m30s</c>.</summary>
 internal static class DurationText

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Routing;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>Rejects each query parameter that a control endpoint does not have, because the endpoint would ignore it.</summary>
 internal static class MisplacedParameters

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Binding;
 
 /// <summary>The full ID of a node in the path.</summary>
 internal sealed record NodeId(UuidKey Key, IResult? Rejection) : IBoundArgument

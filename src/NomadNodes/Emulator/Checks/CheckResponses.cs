@@ -1,8 +1,11 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Checks;
 
 /// <summary>Creates the responses to checks, and tells a sweep their results.</summary>
 internal sealed class CheckResponses(RunStory story, ServerSweep sweep, ClusterName cluster)

@@ -1,9 +1,12 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Checks;
 
 /// <summary>The endpoint that says why a test may still be waiting.</summary>
 internal static class ExplanationControlEndpoints

@@ -1,6 +1,8 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Explanations;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Checks;
 
 /// <summary>The API document of the endpoint that explains a timeout.</summary>
 internal static class ExplanationDocs

@@ -1,10 +1,12 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Checks;
 
 /// <summary>The endpoints of the warnings about the mistakes of clients.</summary>
 internal static class WarningControlEndpoints

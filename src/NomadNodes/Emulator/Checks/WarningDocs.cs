@@ -1,6 +1,8 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Checks;
 
 /// <summary>The API document of the endpoints of the warnings.</summary>
 internal static class WarningDocs

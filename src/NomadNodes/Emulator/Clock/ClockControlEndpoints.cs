@@ -1,11 +1,13 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clock;
 
 /// <summary>The endpoints of the cluster's clock.</summary>
 internal static class ClockControlEndpoints

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clock;
 
 /// <summary>The API document of the endpoints of the clock.</summary>
 internal static class ClockDocs

@@ -1,8 +1,9 @@
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clock;
 
 /// <summary>The body of PUT /_emulator/clock. Missing members do not change.</summary>
 internal sealed class ClockRequest : IControlRequest<ClockRequest>

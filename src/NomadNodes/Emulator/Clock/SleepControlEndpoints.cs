@@ -1,12 +1,13 @@
 using FluentValidation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clock;
 
 /// <summary>The endpoint with which a service in any language sleeps on the cluster's clock.</summary>
 internal static class SleepControlEndpoints

@@ -1,7 +1,9 @@
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clock;
 
 /// <summary>The threads of the service under test that sleep on the cluster's clock. This type is thread-safe.</summary>
 internal sealed class Sleepers(SimulatedClock clock, OpenRequests requests, LoopWarnings loops) : IStatefulService

@@ -2,10 +2,12 @@ using System.Net;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clusters;
 
 /// <summary>The endpoints that manage the clusters of the server. Every cluster has them.</summary>
 internal static class ClusterControlEndpoints

@@ -1,6 +1,8 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clusters;
 
 /// <summary>The API document of the endpoints that manage clusters.</summary>
 internal static class ClusterDocs

@@ -1,7 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clusters;
 
 /// <summary>The errors of the endpoints that manage clusters.</summary>
 internal static class ClusterErrors

@@ -1,8 +1,10 @@
 using FluentValidation;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clusters;
 
 /// <summary>The body of POST /_emulator/clusters/:name. Missing members have the values of the server's settings.</summary>
 internal sealed class ClusterRequest : ModeRequest

@@ -1,7 +1,8 @@
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Errors;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clusters;
 
 /// <summary>Manages the clusters of a server besides the default cluster.</summary>
 internal interface IClusterDirectory

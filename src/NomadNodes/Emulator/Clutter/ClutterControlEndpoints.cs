@@ -1,10 +1,11 @@
 using FluentValidation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clutter;
 
 /// <summary>The endpoint that makes a node pool as untidy as a real one.</summary>
 internal static class ClutterControlEndpoints

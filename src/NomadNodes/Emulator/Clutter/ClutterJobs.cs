@@ -1,12 +1,14 @@
 using System.Text.Json;
 using NomadNodes.Allocations;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clutter;
 
 /// <summary>Stores the jobs of clutter with their allocations, inside a write.</summary>
 internal sealed class ClutterJobs(WriteTransaction write, string pool, string region, TimeSpan maxKillTimeout, Func<Guid> newId)

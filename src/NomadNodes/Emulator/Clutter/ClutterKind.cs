@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clutter;
 
 /// <summary>What real node pools have, and tests rarely arrange.</summary>
 internal static class ClutterKind

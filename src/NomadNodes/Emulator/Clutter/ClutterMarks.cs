@@ -3,7 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clutter;
 
 /// <summary>Tells what the clutter did from what others did. The marks are in the stored state, so they outlast its replacement.</summary>
 internal static class ClutterMarks

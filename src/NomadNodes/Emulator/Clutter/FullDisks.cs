@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clutter;
 
 /// <summary>Decides how much of each disk clutter occupies, so that it is the scarcest resource and still keeps no work away.</summary>
 internal sealed class FullDisks

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -7,7 +8,7 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Clutter;
 
 /// <summary>Adds clutter to a node pool: what every real cluster has, and what a service must put up with.</summary>
 internal sealed class PoolClutter(

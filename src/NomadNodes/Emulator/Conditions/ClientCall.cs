@@ -1,9 +1,12 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Errors;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>What the endpoint of a client's request sees of the server's condition. <see cref="ClientCalls"/> runs the request.</summary>
 internal sealed class ClientCall(

@@ -1,10 +1,14 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>
 /// Responds to the requests of clients as a server in its condition does. Only the endpoint knows whether a request gets as far as the

@@ -1,8 +1,10 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Errors;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>
 /// Changes the condition of the server, and everything that depends on it: requests in flight, the state that stale reads see, and the

@@ -1,6 +1,8 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>The API document of the endpoints that simulate an outage of the server.</summary>
 internal static class ConditionDocs

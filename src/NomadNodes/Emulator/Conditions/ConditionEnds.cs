@@ -1,7 +1,7 @@
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>The timers that end conditions on the cluster's clock. Only the writer calls the methods, and it runs each end.</summary>
 internal sealed class ConditionEnds(SimulatedClock clock, StateStore store, ReleasedRequests released)

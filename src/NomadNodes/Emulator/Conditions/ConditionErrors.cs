@@ -1,6 +1,6 @@
 using NomadNodes.Errors;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>The errors of a cluster in trouble.</summary>
 internal static class ConditionErrors

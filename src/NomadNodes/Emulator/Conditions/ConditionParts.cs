@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Faults;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>The parts of a condition, which can begin and end separately.</summary>
 internal readonly record struct ConditionParts(bool Follower, bool Lagging, bool NoQuorum)

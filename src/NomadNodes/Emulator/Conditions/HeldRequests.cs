@@ -1,7 +1,7 @@
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>The requests that wait for a leader, on the cluster's clock. This type is thread-safe.</summary>
 internal sealed class HeldRequests(SimulatedClock clock, CurrentCondition condition, ReleasedRequests released)

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Conditions;
 
 /// <summary>The blocking queries and event streams of clients that have not ended. This type is thread-safe.</summary>
 internal sealed class OpenWatches

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Dashboard;
 
 /// <summary>The endpoints for the files of the dashboard.</summary>
 internal static class DashboardControlEndpoints

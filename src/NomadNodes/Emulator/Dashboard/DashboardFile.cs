@@ -1,8 +1,9 @@
 using System.Collections.Frozen;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Dashboard;
 
 /// <summary>Sends a file of the dashboard, which is a resource of this assembly.</summary>
 internal sealed class DashboardFile(string name) : IResult

@@ -1,10 +1,18 @@
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Explanations;
 
 /// <summary>Collects what can keep a test waiting.</summary>
 internal sealed class Explainer(

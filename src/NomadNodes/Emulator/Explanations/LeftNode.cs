@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Explanations;
 
 /// <summary>A node whose drain is complete, and that has neither been eligible since nor been removed.</summary>
 /// <param name="ID">The node's ID.</param>

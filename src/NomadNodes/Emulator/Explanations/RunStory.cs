@@ -1,7 +1,11 @@
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Explanations;
 
 /// <summary>Tells what has gone wrong in the run before a check or a test failed.</summary>
 internal sealed class RunStory(

@@ -1,7 +1,9 @@
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>An active fault rule with its counters. This type is thread-safe.</summary>
 /// <param name="rule">The rule with its name.</param>

@@ -1,4 +1,6 @@
-namespace NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
+
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>A fault rule that applies to a request. It counts only when it has had its effect.</summary>
 /// <param name="rule">The rule.</param>

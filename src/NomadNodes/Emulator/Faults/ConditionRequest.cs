@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>The condition that a fault rule starts, and the body of PUT /_emulator/condition. Missing members are false.</summary>
 internal sealed class ConditionRequest : IControlRequest<ConditionRequest>

@@ -1,6 +1,6 @@
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>
 /// The requests that a fault rule delays on the cluster's clock. For a test that does not move that clock, a delay also ends after the same

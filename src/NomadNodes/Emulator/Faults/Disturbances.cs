@@ -1,7 +1,8 @@
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>
 /// The trouble that a test has caused since the last reset: applied fault rules, conditions, interrupts and restarts. The journal does not

@@ -2,7 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Changes the headers of a response immediately before they are sent.</summary>
 internal sealed class FaultHeaders(FaultRule rule, HttpResponse response)

@@ -1,9 +1,11 @@
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Responds to a request to which a fault rule applies.</summary>
 internal sealed class FaultResponse(HttpContext context, AppliedFault fault, FaultDelays delays)

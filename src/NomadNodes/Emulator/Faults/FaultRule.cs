@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>A fault rule. Only the first rule that applies to a request has an effect.</summary>
 internal sealed record FaultRule

@@ -5,7 +5,7 @@ using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Writes the responses that fault rules return in place of the server's response.</summary>
 internal static class FaultText

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Sends the body of a response at the rate of a fault rule. The rest is sent at once when the rule is removed.</summary>
 internal sealed class SlowStream(Stream target, long bytesPerSecond, AppliedFault fault, CancellationToken gone) : Stream

@@ -1,7 +1,7 @@
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>A stopwatch of real time that stands still while a test takes steps. This type is thread-safe.</summary>
 internal sealed class TimeWithoutSteps(SimulatedClock clock) : IStatefulService

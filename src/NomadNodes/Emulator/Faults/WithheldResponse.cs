@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Keeps what an endpoint writes from the client, until it is either sent or discarded.</summary>
 internal sealed class WithheldResponse

@@ -1,5 +1,12 @@
 using System.Diagnostics;
 using System.Text.Json;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Clusters;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Replacements;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
@@ -7,7 +14,7 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Finds what has changed in a cluster since the last call. Each open feed has its own instance.</summary>
 internal sealed class ClusterFeed(

@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Describes the progress of drains for the feed.</summary>
 internal static class DrainFeed

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>The API document of the feed.</summary>
 internal static class FeedDocs

@@ -1,4 +1,7 @@
-namespace NomadNodes.Emulator;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Warnings;
+
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>One line of the feed. Members that have not changed since the last line are null and left out.</summary>
 internal sealed record FeedLine

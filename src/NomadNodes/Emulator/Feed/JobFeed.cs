@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Finds the jobs that have changed since the last call of one feed, also by their summaries and their reasons to wait.</summary>
 internal sealed class JobFeed

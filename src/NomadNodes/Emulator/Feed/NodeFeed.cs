@@ -3,7 +3,7 @@ using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Finds the nodes that have changed since the last call of one feed, also by their allocations or their heartbeats.</summary>
 internal sealed class NodeFeed(NodeAgentStates agents)

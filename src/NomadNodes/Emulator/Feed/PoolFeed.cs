@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Keeps the capacity and use of each node pool for one feed, so that a change of a node does not count all nodes again.</summary>
 internal sealed class PoolFeed

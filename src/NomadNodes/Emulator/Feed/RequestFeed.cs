@@ -1,4 +1,6 @@
-namespace NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
+
+namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Finds the requests of the journal that have begun or ended since the last call of one feed.</summary>
 internal sealed class RequestFeed(RequestJournal journal)

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The number of nodes that take work, and when it fell: in the cluster, in each node pool and in each datacenter.</summary>
 internal sealed class AvailableNodes

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>How the drains of a run have ended. It does not depend on the capacity of the list of changes.</summary>
 /// <param name="Completed">The number of completed drains.</param>

@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The nodes that can be removed safely: their last drain is complete, and they have not been eligible since.</summary>
 internal sealed class DrainedNodes

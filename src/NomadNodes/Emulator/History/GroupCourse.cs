@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>
 /// The running allocations of a group, compared with their number at a start, even if the group was not complete then. Rehearsals and

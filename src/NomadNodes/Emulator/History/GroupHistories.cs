@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The histories of all task groups.</summary>
 internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)

@@ -1,7 +1,8 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The number of running allocations of one task group over time.</summary>
 internal sealed class GroupHistory(GroupKey key)

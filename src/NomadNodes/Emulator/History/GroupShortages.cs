@@ -3,7 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>Why allocations of one task group are missing, and the longest times in which it was below its count.</summary>
 internal sealed class GroupShortages(GroupKey key)

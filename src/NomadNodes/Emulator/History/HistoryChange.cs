@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>A change of a node or a node pool.</summary>
 /// <param name="Index">The index of the write.</param>

@@ -1,7 +1,8 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The parts of the path of a history check, which ends with the name of a rule.</summary>
 internal static class HistoryCheckPath

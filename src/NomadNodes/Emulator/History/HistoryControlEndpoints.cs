@@ -1,10 +1,12 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The endpoints of the history of a run.</summary>
 internal static class HistoryControlEndpoints

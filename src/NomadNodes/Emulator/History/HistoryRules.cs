@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The rules for a run. Each returns the lines that explain a failure, or null if the rule holds.</summary>
 internal static class HistoryRules

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The response of GET /_emulator/history.</summary>
 /// <param name="SinceIndex">The index of the state with which the history begins.</param>

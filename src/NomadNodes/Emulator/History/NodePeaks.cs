@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>
 /// The highest number of nodes that were in a state at once, such as a drain: in the cluster, in each node pool and in each datacenter.

@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The last drain and the loss of each node, which are the reasons why its allocations stop.</summary>
 internal sealed class NodeTroubles

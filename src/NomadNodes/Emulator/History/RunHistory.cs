@@ -1,9 +1,12 @@
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>
 /// What has happened since the start or the last reset. It follows every write, so its extremes are exact, even if the list of changes has

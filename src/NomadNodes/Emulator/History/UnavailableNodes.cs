@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.History;
 
 /// <summary>The nodes that take no work. A machine in its first boot does not count.</summary>
 internal sealed class UnavailableNodes

@@ -1,10 +1,14 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Checks;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Injection;
 
 /// <summary>The endpoints that manage fault rules.</summary>
 internal static class FaultControlEndpoints

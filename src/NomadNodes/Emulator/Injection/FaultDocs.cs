@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Injection;
 
 /// <summary>The API document of the endpoints that manage fault rules.</summary>
 internal static class FaultDocs

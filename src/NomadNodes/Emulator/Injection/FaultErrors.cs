@@ -1,7 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Injection;
 
 /// <summary>The errors of fault rules.</summary>
 internal static class FaultErrors

@@ -1,10 +1,13 @@
 using System.Globalization;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Injection;
 
 /// <summary>
 /// The fault rules of one cluster in their order. If there are none, the cost of a request is one comparison. This type is thread-safe.

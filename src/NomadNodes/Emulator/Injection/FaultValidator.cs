@@ -1,8 +1,11 @@
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Injection;
 
 /// <summary>Validates a fault rule.</summary>
 internal sealed class FaultValidator : AbstractValidator<FaultRequest>

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The data of a request before its body is read. Values with the name of a secret are replaced.</summary>
 /// <param name="Started">The timestamp of the arrival.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>
 /// Compares a part of a recorded body with a wanted JSON value. White space, the order of fields and the letter case of their names do not

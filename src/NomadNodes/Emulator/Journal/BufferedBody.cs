@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The body of a request in memory. The server notices that a client has left only after it has read the body.</summary>
 internal sealed class BufferedBody(HttpRequest request, byte[] bytes)

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>
 /// A summary of the requests that the journal has dropped. It can only rule them out: a check has no result while one of them may match.

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The body of a request without its secrets.</summary>
 internal sealed class JournalBody

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>An entry of the request journal. The request writes it, and readers can access it at any time.</summary>
 /// <param name="journal">The journal, which is notified after each change.</param>

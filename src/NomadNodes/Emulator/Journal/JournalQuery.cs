@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>A filter for the journal, which can also select by the response.</summary>
 internal sealed record JournalQuery : RequestSelector

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>
 /// A JSON pointer (RFC 6901), such as <c>/Node/Meta/rack</c> or <c>/Nodes/0/ID</c>. The empty pointer refers to the whole document.

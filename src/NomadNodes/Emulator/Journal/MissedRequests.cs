@@ -1,7 +1,7 @@
 using System.Globalization;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>Describes recorded requests after a timeout or a failed check, to help the user find the reason.</summary>
 internal static class MissedRequests

@@ -1,6 +1,6 @@
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>A condition on a parameter or a header of a request.</summary>
 /// <param name="Value">The value that it must have, <see cref="Present"/> for any value, or null if it must be absent.</param>

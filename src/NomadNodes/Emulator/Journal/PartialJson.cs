@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>Looks for a value in the start of a JSON document whose rest was not stored.</summary>
 internal static class PartialJson

@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>
 /// Stores the latest requests of a cluster, each as soon as it arrives. The cost of a request is one entry, one copy of its headers, two

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>Conditions on what a client has sent, for fault rules and journal filters. A condition that is null always holds.</summary>
 internal record RequestSelector

@@ -1,8 +1,9 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>Shows the parts of a request in a warning: short, and without secrets.</summary>
 internal static class RequestText

@@ -1,6 +1,7 @@
 using System.Globalization;
+using NomadNodes.Emulator.Binding;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The matching entries and the extent of the journal.</summary>
 internal sealed record RequestList(IEnumerable<RequestView> Requests, long Last, long Dropped)

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>
 /// Removes secrets from a JSON body. Members with the name of a secret lose their value, unless it is a number or a boolean.

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>
 /// Finds the conditions of a <see cref="RequestSelector"/> that no request meets. With one of them, a check for no request would always

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The API document of the endpoint that waits for clients.</summary>
 internal static class WatcherDocs

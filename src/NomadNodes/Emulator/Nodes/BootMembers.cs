@@ -1,10 +1,11 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The members JoinAfter and ReadyAfter of a request or of one of its nodes. Null stands for a missing member.</summary>
 internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? ReadyAfter)

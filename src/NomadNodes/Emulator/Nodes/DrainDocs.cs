@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The API document of the endpoint that explains drains.</summary>
 internal static class DrainDocs

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>Says who has ordered a termination or a reboot.</summary>
 /// <param name="AreByService">Whether the service is the only caller, as a script is, which has no test around it.</param>

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The body of PUT /_emulator/node/:id/silence.</summary>
 internal sealed class SilenceRequest : IControlRequest<SilenceRequest>

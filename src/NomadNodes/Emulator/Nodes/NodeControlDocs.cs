@@ -1,8 +1,9 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The API document of the endpoints that act as the agent of a node.</summary>
 internal static class NodeControlDocs

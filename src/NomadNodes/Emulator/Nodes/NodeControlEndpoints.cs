@@ -2,12 +2,13 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The endpoints that replace the RPC calls of node agents: registrations, statuses, events, heartbeats and removal.</summary>
 internal static class NodeControlEndpoints

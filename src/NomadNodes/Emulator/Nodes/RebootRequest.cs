@@ -1,10 +1,12 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The body of PUT /_emulator/node/:id/reboot: <c>{"JoinAfter": "90s", "ReadyAfter": "10s", "Meta": {…}}</c>.</summary>
 /// <param name="Boot">The times of the boot that the body has.</param>

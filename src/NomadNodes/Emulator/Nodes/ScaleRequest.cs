@@ -1,7 +1,9 @@
 using System.Text.Json;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The body of POST /_emulator/nodes/scale: <c>{"Count": 5000, "Template": {…}, "Pools": {"gpu": 1, "default": 3}}</c>.</summary>
 internal sealed record ScaleRequest(FleetPlan Plan) : IControlRequest<ScaleRequest>

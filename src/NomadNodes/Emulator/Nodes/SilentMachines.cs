@@ -1,8 +1,9 @@
+using NomadNodes.Emulator.Clutter;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The machines that do not respond at their addresses.</summary>
 internal sealed class SilentMachines(NodeClientFinder machines, StateStore store)

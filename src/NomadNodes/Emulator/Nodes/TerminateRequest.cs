@@ -1,7 +1,8 @@
 using System.Text.Json;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The body of PUT /_emulator/node/:id/terminate.</summary>
 /// <param name="ByService">True if the tested service has ordered the end, and false if it is the test's own trouble.</param>

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Pages;
 
 /// <summary>The API document of the endpoints for the documentation.</summary>
 internal static class DocumentationDocs

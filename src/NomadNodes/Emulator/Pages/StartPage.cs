@@ -1,10 +1,11 @@
 using System.Net.Http.Headers;
 using System.Text;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Pages;
 
 /// <summary>
 /// Sends users who open the server's address in a browser to the dashboard, or shows links if it is off. Other clients receive the

@@ -1,7 +1,8 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Pages;
 
 /// <summary>
 /// Shows a link to the dashboard when a browser opens Nomad's web interface, as the links of the nomad command do. Other clients receive

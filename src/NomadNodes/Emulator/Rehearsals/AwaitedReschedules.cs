@@ -1,8 +1,9 @@
+using NomadNodes.Emulator.History;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>The failed work that awaits its reschedule when a rehearsal begins. Its room looks free, so a drain can take it.</summary>
 internal sealed class AwaitedReschedules(Snapshot start)

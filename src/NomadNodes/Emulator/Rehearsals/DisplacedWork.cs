@@ -1,7 +1,8 @@
+using NomadNodes.Emulator.History;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>The work that a rehearsal follows: that of all draining nodes, what is evicted, and what awaits a reschedule.</summary>
 internal sealed class DisplacedWork

@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>How one run starts its drains. Work that moves earlier can take the only place of work with a higher priority.</summary>
 /// <param name="Nodes">The selected nodes, in the order of their drains.</param>

@@ -1,9 +1,10 @@
+using NomadNodes.Emulator.History;
 using NomadNodes.Evaluations;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Decides what a task group has lost in a rehearsal, and why. The command and the dashboard only show the result.</summary>
 internal sealed class GroupVerdict

@@ -1,10 +1,14 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>One run of a rehearsal. It drains nodes in a temporary cluster with a manual clock.</summary>
 internal sealed class Rehearsal(

@@ -1,8 +1,11 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Nodes;
 using NomadNodes.Evaluations;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>The worst run of a rehearsal, and the verdict on all runs.</summary>
 /// <param name="Nodes">The number of selected nodes.</param>

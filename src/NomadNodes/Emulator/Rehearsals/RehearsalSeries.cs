@@ -1,11 +1,14 @@
 using NomadNodes.Allocations;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Clusters;
+using NomadNodes.Emulator.Replacements;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Rehearses a drain of this cluster with a fixed series of random seeds and orders, and reports the worst run.</summary>
 internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory clusters)

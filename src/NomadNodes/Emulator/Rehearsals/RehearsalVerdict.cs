@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Decides whether the runs of a rehearsal pass, and says it in words.</summary>
 internal static class RehearsalVerdict

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>The API document of rehearsals.</summary>
 internal static class RehearseDocs

@@ -1,10 +1,11 @@
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Body of POST /_emulator/rehearse.</summary>
 internal sealed class RehearseRequest : IControlRequest<RehearseRequest>

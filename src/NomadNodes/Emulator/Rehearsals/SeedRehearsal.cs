@@ -1,11 +1,12 @@
 using NomadNodes.Deployments;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Rehearses a drain of a seed that was just loaded, before any time passes.</summary>
 internal sealed class SeedRehearsal(

@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Finds the volumes for which Nomad's choice of a node depends on plugins or claims, which a copy does not have.</summary>
 /// <param name="dynamicVolumes">The names of the dynamic host volumes of all nodes.</param>

@@ -2,7 +2,7 @@ using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>
 /// Keeps the generated IDs in step with the state. With a seed, the same calls on the same state give the same IDs, and never one that

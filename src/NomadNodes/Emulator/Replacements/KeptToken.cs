@@ -2,7 +2,7 @@ using NomadNodes.Acl;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>Keeps the secret of a management token through a reset. A secret that the seed itself has is never replaced.</summary>
 internal static class KeptToken

@@ -1,7 +1,7 @@
 using NomadNodes.Settings;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>Lets the options of a reset apply until the next one. They are part of a named snapshot, and outlive a restart.</summary>
 internal sealed class ModeKeeper(CurrentMode mode) : IStatefulService

@@ -1,8 +1,9 @@
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The options of a reset or a new cluster. Null stands for the value in the server's settings.</summary>
 internal class ModeRequest

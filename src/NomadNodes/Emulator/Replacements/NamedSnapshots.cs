@@ -4,7 +4,7 @@ using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The named snapshots of a cluster. This type is thread-safe.</summary>
 internal sealed class NamedSnapshots(ServerSettings settings) : IStatefulService

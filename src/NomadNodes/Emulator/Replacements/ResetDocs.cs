@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The API document of the reset.</summary>
 internal static class ResetDocs

@@ -1,8 +1,9 @@
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The body of POST /_emulator/reset.</summary>
 internal sealed class ResetRequest : ModeRequest

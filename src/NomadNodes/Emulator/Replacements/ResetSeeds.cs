@@ -1,8 +1,9 @@
 using System.Text;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>Finds the seed of a reset.</summary>
 internal sealed class ResetSeeds(ServerSettings settings, SeedCatalog seeds)

@@ -1,12 +1,13 @@
 using FluentValidation;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The endpoints that stop the server and start it again on the same address.</summary>
 internal static class RestartControlEndpoints

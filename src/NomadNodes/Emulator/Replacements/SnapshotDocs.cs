@@ -1,7 +1,8 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The API document of the endpoints that manage named snapshots.</summary>
 internal static class SnapshotDocs

@@ -1,7 +1,9 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>The API document of export and import.</summary>
 internal static class StateDocs

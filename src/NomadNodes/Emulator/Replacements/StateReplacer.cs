@@ -1,10 +1,11 @@
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Replacements;
 
 /// <summary>
 /// The one way to replace the state of a cluster: by a reset, an import, a restore or a restart. It pauses the simulation, swaps the

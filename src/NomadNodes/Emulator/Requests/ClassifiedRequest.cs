@@ -1,9 +1,10 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 /// <summary>
 /// The feature that says what kind of request this is. It is computed once, so that the journal, fault rules, conditions and steps agree.

@@ -1,7 +1,7 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 /// <summary>Which of three real servers responds to a request.</summary>
 internal enum Responder

@@ -5,7 +5,7 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 /// <summary>Knows which requests of the service under test have not ended, and whether it polls. This type is thread-safe.</summary>
 internal sealed class OpenRequests(StateStore store, SimulatedClock clock) : IStatefulService

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 /// <summary>Finds the requests that a service repeats without an effect while nothing changes. This type is thread-safe.</summary>
 /// <param name="real">The source of real time.</param>

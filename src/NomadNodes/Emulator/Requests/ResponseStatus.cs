@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 internal static class ResponseStatus
 {

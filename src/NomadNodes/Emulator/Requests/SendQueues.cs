@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 /// <summary>
 /// Knows whether a response is still on its way to the service under test. A request ends when the operating system has taken its

@@ -1,6 +1,6 @@
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Requests;
 
 /// <summary>What the test has said about the timers of its service, which the server cannot see.</summary>
 internal sealed class ServiceTimers : IStatefulService

@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>The nodes and pools that a script has left.</summary>
 /// <param name="Pools">What has happened to each pool since the start: created, updated, deleted. Other pools are not listed.</param>

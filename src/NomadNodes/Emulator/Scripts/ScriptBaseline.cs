@@ -1,8 +1,10 @@
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>A cluster before a script starts. It tells the script's changes from what the seed has brought.</summary>
 internal sealed class ScriptBaseline(Snapshot start, NodeAgentStates agentsAtStart)

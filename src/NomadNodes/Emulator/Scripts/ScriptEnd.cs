@@ -1,4 +1,7 @@
-namespace NomadNodes.Emulator;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Sweeps;
+
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>What is known after one start of a script.</summary>
 /// <param name="Code">The exit code.</param>

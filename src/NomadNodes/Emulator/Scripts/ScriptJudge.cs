@@ -1,6 +1,9 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>Gives the run of a script its result, from what the script has done. It reads no clock and keeps no state.</summary>
 internal static class ScriptJudge

@@ -1,8 +1,10 @@
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Nodes;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>
 /// All that <c>exec --script</c> needs of a cluster. The caller keeps the baseline, because a restart replaces the cluster's services.

@@ -1,8 +1,12 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>What has happened since a script has started.</summary>
 /// <param name="Changes">Lines about the nodes and the pools.</param>

@@ -1,7 +1,10 @@
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Steps;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>Moves the clock of a cluster while a script runs.</summary>
 internal sealed class ScriptTime(

@@ -4,7 +4,7 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Scripts;
 
 /// <summary>Advances the clock of a new cluster until its jobs are deployed, and its local client has joined.</summary>
 internal sealed class SeedStart(ClockDriver driver, StateStore store, ServerSettings settings)

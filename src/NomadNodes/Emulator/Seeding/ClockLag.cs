@@ -3,7 +3,7 @@ using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Warns if a loaded state is ahead of the clock, because its deadlines then come late.</summary>
 internal sealed class ClockLag(StateStore store, SimulatedClock clock)

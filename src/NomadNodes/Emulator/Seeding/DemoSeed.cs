@@ -1,6 +1,6 @@
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// The built-in seed. demo.json is a valid seed that leaves out no default value, which a test checks. It can therefore be read like

@@ -2,7 +2,7 @@ using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Reads the size and the template of a fleet, in a seed or in a request.</summary>
 internal static class DocumentFleet

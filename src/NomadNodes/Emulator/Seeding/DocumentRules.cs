@@ -3,7 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.Namespaces;
 using NomadNodes.Variables;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>The rules that apply to seeds and to exported states.</summary>
 internal static class DocumentRules

@@ -2,7 +2,7 @@ using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>The rules for sizes that need the document of a node, because its record has 0 for a missing value too.</summary>
 internal static class DocumentSizes

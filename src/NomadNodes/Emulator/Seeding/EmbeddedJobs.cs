@@ -2,7 +2,7 @@ using NomadNodes.Allocations;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>The jobs inside saved allocations. Each allocation has the version that it ran, which can be outdated.</summary>
 internal sealed class EmbeddedJobs

@@ -1,7 +1,7 @@
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Converts between snapshots and exported states. It names each table, because the released format has no uniform place for rows and

@@ -2,7 +2,7 @@ using System.Collections;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Removes the secrets of nodes, tokens and variables from an exported state, and restores them.</summary>
 internal static class ExportedStateSecrets

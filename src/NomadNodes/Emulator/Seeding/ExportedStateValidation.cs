@@ -3,7 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.NodePools;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Validates an exported state, which must be complete except for secrets.</summary>
 internal static class ExportedStateValidation

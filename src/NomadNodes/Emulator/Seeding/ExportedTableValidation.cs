@@ -2,7 +2,7 @@ using NomadNodes.Acl;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Validates the records of an exported state with their indexes. Nodes and node pools have separate rules.</summary>
 internal static class ExportedTableValidation

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Reads the member Fill of a request or of its nodes.</summary>
 internal static class FillMember

@@ -3,7 +3,7 @@ using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// The IDs and names of the nodes in a fleet. The nodes are numbered from 1. The ID depends only on the number, and the name ends with it.

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization.Metadata;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Warns of the values of a job in a document that are accepted, but have no effect.</summary>
 internal static class IgnoredJobValues

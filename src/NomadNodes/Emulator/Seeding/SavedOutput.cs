@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Recognizes the nodes, node pools and jobs that the HTTP API and the <c>nomad</c> command print, in a list or alone.</summary>
 internal static class SavedOutput

@@ -3,7 +3,7 @@ using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>The named seeds of a server, which all its clusters share.</summary>
 /// <param name="settings">The settings, which can name a folder with additional seeds.</param>

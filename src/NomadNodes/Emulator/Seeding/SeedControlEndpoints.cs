@@ -2,10 +2,11 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>The endpoints for the seeds that a reset can choose, and for their JSON schema.</summary>
 internal static class SeedControlEndpoints

@@ -5,7 +5,7 @@ using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Reads the jobs of a seed. Each is a job or the body of a registration (<c>{"Job": {…}}</c>), and can contain a list of allocations.

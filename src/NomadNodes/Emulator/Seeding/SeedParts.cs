@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>Joins the documents of one file to a seed. A loop in a shell saves its responses in this way, one after another.</summary>
 internal static class SeedParts

@@ -2,7 +2,7 @@ using NomadNodes.Acl;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Stores the policies, roles and tokens of a seed, each at a separate index. Required values that are missing are generated.

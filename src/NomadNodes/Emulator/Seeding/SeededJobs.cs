@@ -4,7 +4,7 @@ using NomadNodes.Model;
 using NomadNodes.Scheduling;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Stores the jobs and allocations of a seed. Jobs with allocations look as if they had been scheduled long ago, and the scheduler

@@ -5,7 +5,7 @@ using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Variables;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Creates a state from a seed, in the same way as on an empty server: the node pools are written, the nodes register, and then the jobs.

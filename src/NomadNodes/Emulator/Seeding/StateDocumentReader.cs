@@ -2,7 +2,7 @@ using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Reads and validates a document. A document with an Index is an exported state, which contains everything and is restored unchanged

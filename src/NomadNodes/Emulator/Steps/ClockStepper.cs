@@ -1,7 +1,9 @@
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Errors;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Steps;
 
 /// <summary>Advances the clock by one step, after <see cref="WaitDetector"/> has found that the service waits.</summary>
 internal sealed class ClockStepper(OpenRequests requests, LoopWarnings loops, ClockDriver driver)

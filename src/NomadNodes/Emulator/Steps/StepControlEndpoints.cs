@@ -1,11 +1,15 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Steps;
 
 /// <summary>The endpoint that lets time pass only while the service under test waits.</summary>
 internal static class StepControlEndpoints

@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Steps;
 
 /// <summary>The API document of the endpoint that advances the clock while the service waits.</summary>
 internal static class StepDocs

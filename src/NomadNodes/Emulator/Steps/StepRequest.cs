@@ -1,7 +1,8 @@
 using FluentValidation;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Steps;
 
 /// <summary>The body of POST /_emulator/clock/step.</summary>
 internal sealed class StepRequest : IControlRequest<StepRequest>

@@ -1,10 +1,16 @@
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Errors;
 using NomadNodes.Events;
 using NomadNodes.Http;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Steps;
 
 /// <summary>Looks at the requests of the service under test until <see cref="WaitRule"/> finds that the service waits.</summary>
 internal sealed class WaitDetector(

@@ -1,4 +1,6 @@
-namespace NomadNodes.Emulator;
+using NomadNodes.Emulator.Requests;
+
+namespace NomadNodes.Emulator.Steps;
 
 /// <summary>Decides whether the service under test waits. It reads no clock and keeps no state.</summary>
 internal static class WaitRule

@@ -1,8 +1,9 @@
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Events;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>
 /// Sends one event stream with the <see cref="FaultRule.Break"/> of a planned failure. Empty lines and the events from before the request

@@ -1,8 +1,13 @@
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>Follows the planned failure of a cluster from its injection on, and lets it take real time. This type is thread-safe.</summary>
 internal sealed class ClusterFailure(

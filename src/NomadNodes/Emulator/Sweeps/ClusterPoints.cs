@@ -1,12 +1,15 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Events;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>
 /// Counts the requests of a cluster by their shape since its last reset, and begins the planned failure at its point. The rule of that

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>The last clusters that have got the failure of a run, with the course and story of each. This type is thread-safe.</summary>
 internal sealed class FailedClusters

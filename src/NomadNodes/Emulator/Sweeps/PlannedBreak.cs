@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>
 /// Decides which event streams of a cluster get the break of a run: the one at the point, and its successors until the break has happened.

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>The checks of a script whose last response was 417, in all clusters. This type is thread-safe.</summary>
 internal sealed class SentChecks

@@ -1,6 +1,8 @@
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>
 /// One run of a sweep, for all clusters of a server: the planned failure, and the points that requests have reached. It outlives resets,

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>
 /// The crash of the service under test, which the server begins and the test carries out. The requests of the service are held until the

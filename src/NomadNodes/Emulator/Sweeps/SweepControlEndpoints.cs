@@ -1,11 +1,15 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>The endpoints for one run of a sweep.</summary>
 internal static class SweepControlEndpoints

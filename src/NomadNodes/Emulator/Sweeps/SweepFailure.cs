@@ -1,7 +1,8 @@
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>A failure that a sweep injects at a point. Each one is a fault rule.</summary>
 /// <param name="Effect">What has happened, for the report.</param>

@@ -1,9 +1,11 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>What the requests have in common that a sweep counts together.</summary>
 /// <param name="Kind">GET, WATCH, WRITE or DELETE.</param>

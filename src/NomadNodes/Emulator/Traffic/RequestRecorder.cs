@@ -1,10 +1,15 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Authentication;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Traffic;
 
 /// <summary>Passes requests to the journal and the history, without their secrets.</summary>
 internal sealed class RequestRecorder(

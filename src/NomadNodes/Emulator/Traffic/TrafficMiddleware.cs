@@ -1,11 +1,19 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Sweeps;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Traffic;
 
 /// <summary>
 /// Records requests to Nomad's API in the journal, checks them for mistakes, and applies fault rules and the condition of the server.

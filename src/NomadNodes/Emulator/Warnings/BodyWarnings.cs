@@ -1,10 +1,12 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Warns of members that Nomad ignores on the paths of nodes and node pools, and of deadlines in the wrong unit.</summary>
 internal sealed class BodyWarnings(ClusterWarnings warnings, UrlSecrets secrets) : IDetector

@@ -1,7 +1,9 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>A request of a client that has ended, and its response.</summary>
 /// <param name="Body">The body of the request, as far as it was read.</param>

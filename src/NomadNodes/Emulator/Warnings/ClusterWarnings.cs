@@ -1,11 +1,12 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>The warnings and hints of a cluster, for the time that its history covers. This type is thread-safe.</summary>
 /// <param name="ofServer">Also receives each of them. It is never cleared.</param>

@@ -1,7 +1,9 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
 /// Passes what happens in a cluster to each <see cref="IDetector"/>. The exception of one reaches neither the client nor the others.

@@ -1,10 +1,13 @@
+using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Warns of drains and removals of nodes that end running work. This type is thread-safe.</summary>
 internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings)

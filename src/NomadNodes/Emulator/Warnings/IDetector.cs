@@ -1,7 +1,9 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
 /// Finds a mistake of clients, and reports it to <see cref="ClusterWarnings"/>. A detector implements the methods that it needs, and must

@@ -1,7 +1,7 @@
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
 /// The cluster's index and time without the steps that polling has caused. A step advances as soon as a service repeats a read, so a busy

@@ -1,9 +1,12 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
 /// Warns of a service that turns off a busy machine. If the call does not say who has ordered the end, the requests that clients have

@@ -1,7 +1,7 @@
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>The paths of nodes and node pools, as far as they differ in the names that they accept.</summary>
 internal enum NodePath

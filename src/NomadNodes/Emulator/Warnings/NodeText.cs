@@ -1,6 +1,7 @@
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Shows a node and its work in a warning.</summary>
 internal static class NodeText

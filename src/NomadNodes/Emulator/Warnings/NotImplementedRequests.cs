@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
 /// The methods and routes that got status 501 where a real cluster has a response. It is plain data, so it can outlive its cluster. This

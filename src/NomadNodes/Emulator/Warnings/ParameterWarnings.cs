@@ -1,8 +1,10 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Warns of parameters that Nomad ignores on the paths of nodes and node pools.</summary>
 internal sealed class ParameterWarnings(ClusterWarnings warnings, UrlSecrets secrets) : IDetector

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>A mistake of a client that a real Nomad accepts silently.</summary>
 /// <param name="Kind">The kind of the mistake, such as busy-loop.</param>

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
 /// Warnings with their counts, one for each kind and subject. It is plain data, so it can outlive its cluster. A repeated mistake takes no

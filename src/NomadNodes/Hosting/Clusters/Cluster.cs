@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
+using NomadNodes.Emulator.Scripts;
 using NomadNodes.State;
 
 namespace NomadNodes.Hosting;

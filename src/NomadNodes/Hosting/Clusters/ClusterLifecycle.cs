@@ -1,5 +1,13 @@
 using Microsoft.Extensions.Logging;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Replacements;
+using NomadNodes.Emulator.Seeding;
+using NomadNodes.Emulator.Sweeps;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;

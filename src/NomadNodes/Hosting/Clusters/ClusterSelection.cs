@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Clusters;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Hosting;

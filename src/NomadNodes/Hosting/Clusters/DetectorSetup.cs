@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.State;
 
 namespace NomadNodes.Hosting;

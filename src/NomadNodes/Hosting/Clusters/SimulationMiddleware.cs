@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.State;

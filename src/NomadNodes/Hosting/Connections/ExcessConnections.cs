@@ -5,7 +5,8 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Traffic;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 

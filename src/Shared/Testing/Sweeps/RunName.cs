@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>What the name of a run, such as <c>WRITE /v1/node/:id/drain#1:lost</c>, says about its failure.</summary>
 internal static class RunName

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>The result of a run with a planned failure.</summary>
 /// <param name="Result">The result.</param>

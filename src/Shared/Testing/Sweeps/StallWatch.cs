@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>Finds a run whose failure waits for a manual clock that nothing moves.</summary>
 /// <param name="patience">The real time for which a test can do other things.</param>

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>
 /// Makes the runs of a sweep. The fixture compiles this folder, too, so NomadSweep and <c>exec --sweep</c> have the same rules.

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>The facts of one run, from which <see cref="RunVerdict"/> decides.</summary>
 /// <param name="Error">The test's own message, or null if it has passed.</param>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>Collects the results of a sweep's runs, and writes its verdict. This type is thread-safe.</summary>
 /// <param name="points">The points of the clean run.</param>

@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>The options of a sweep that its loop and its report need.</summary>
 internal sealed record SweepSetup(SweepTerms Terms)

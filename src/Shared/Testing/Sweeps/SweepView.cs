@@ -1,4 +1,4 @@
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>What the server has seen of one run of a sweep.</summary>
 /// <param name="Points">The points that requests have reached, in the order of their shapes' first requests.</param>

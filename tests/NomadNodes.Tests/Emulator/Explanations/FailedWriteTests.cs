@@ -2,7 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

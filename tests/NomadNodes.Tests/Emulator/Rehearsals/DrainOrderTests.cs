@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 

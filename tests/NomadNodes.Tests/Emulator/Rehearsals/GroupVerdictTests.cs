@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Tests.Emulator.Rehearsals.RehearsalSeed;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Model;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Tests.Emulator.Rehearsals.RehearsalSeed;

@@ -1,7 +1,10 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using NomadNodes.Authentication;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;

@@ -1,4 +1,5 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.History;
+using NomadNodes.Emulator.Scripts;
 
 namespace NomadNodes.Tests.Emulator;
 

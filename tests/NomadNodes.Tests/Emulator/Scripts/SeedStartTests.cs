@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Scripts;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 

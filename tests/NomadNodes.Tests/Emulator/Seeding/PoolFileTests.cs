@@ -1,5 +1,5 @@
 using System.Text;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 

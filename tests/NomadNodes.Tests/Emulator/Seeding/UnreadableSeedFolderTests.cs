@@ -1,6 +1,6 @@
 using System.Net;
 using System.Runtime.Versioning;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Errors;
 using NomadNodes.Model;
 using NomadNodes.Settings;

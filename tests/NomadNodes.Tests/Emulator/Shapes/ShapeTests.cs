@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clutter;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Tests.Support.ManualCluster;

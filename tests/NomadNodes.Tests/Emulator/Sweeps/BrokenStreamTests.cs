@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.Tests.Support;

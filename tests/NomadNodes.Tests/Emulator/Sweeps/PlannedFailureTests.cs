@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 

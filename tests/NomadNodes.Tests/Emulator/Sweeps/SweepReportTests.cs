@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Sweeps;
 
 namespace NomadNodes.Tests.Emulator;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Hosting;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Architecture;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Tests.OpenApi;
 
 namespace NomadNodes.Tests.Emulator;

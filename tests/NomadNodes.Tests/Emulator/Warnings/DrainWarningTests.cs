@@ -72,7 +72,7 @@ public sealed class DrainWarningTests : WarningTest
 
         await Server.SendOkAsync("POST", "/_emulator/rehearse", $$"""{"Filter": "ID == \"{{Nodes[1]}}\""}""");
 
-        Assert.Empty(Server.Cluster.Get<NomadNodes.Emulator.WarningLists>().Warnings.Read());
+        Assert.Empty(Server.Cluster.Get<NomadNodes.Emulator.Warnings.WarningLists>().Warnings.Read());
     }
 
     [Fact]

@@ -1,7 +1,8 @@
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Tests.Support;
-using static NomadNodes.Emulator.LoopWarnings;
+using static NomadNodes.Emulator.Warnings.LoopWarnings;
 
 namespace NomadNodes.Tests.Emulator;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.NodePools;
 using NomadNodes.Nodes;

@@ -1,5 +1,5 @@
 using System.Net;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

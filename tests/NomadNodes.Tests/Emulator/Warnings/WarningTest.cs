@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Tests.Support;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using NomadNodes.Cli.Export;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 
 namespace NomadNodes.Tests.Program.Export;
 

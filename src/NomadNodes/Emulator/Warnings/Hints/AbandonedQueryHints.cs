@@ -1,9 +1,12 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Finds clients whose timeout is shorter than the wait of their blocking queries.</summary>
 internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore store, SimulatedClock clock, UrlSecrets secrets)

@@ -1,11 +1,14 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Finds nodes that stay ineligible, because a client has cancelled their drain without MarkEligible.</summary>
 internal sealed class LeftIneligibleHints(ClusterWarnings warnings, StateStore store) : IDetector, IStatefulService

@@ -1,8 +1,9 @@
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Finds clients that purge a node whose agent would register it again.</summary>
 internal sealed class LivePurgeHints(ClusterWarnings warnings, NodeAgentStates agents) : IDetector

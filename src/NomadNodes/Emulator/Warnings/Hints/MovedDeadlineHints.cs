@@ -1,7 +1,9 @@
+using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Finds clients that repeat the request of an open drain. Nomad: its Deadline then counts from the last request.</summary>
 internal sealed class MovedDeadlineHints(ClusterWarnings warnings) : IDetector, IStatefulService

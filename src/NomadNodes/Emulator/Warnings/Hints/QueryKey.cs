@@ -1,7 +1,8 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Tells the queries of clients apart. It keeps nothing of a request, and allocates nothing.</summary>
 internal static class QueryKey

@@ -1,7 +1,9 @@
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Finds machines that a service ends after a forced or expired drain, while their tasks still stop.</summary>
 internal sealed class StoppingTaskHints(ClusterWarnings warnings) : IDetector, IStatefulService

@@ -1,8 +1,10 @@
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Finds clients that read the first page of a list again and again, and never the next.</summary>
 internal sealed class UnreadPageHints(ClusterWarnings warnings, UrlSecrets secrets) : IDetector, IStatefulService

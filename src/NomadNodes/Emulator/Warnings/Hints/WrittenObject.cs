@@ -1,8 +1,10 @@
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>An object that a client has changed. It knows which reads show the change.</summary>
 /// <param name="Path">The decoded path that reads the object.</param>

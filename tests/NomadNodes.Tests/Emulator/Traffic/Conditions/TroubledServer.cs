@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Conditions;
 using NomadNodes.Settings;
 using NomadNodes.State;
 using NomadNodes.Tests.Support;

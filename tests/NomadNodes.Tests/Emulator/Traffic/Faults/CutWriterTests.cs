@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Text;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
 
 namespace NomadNodes.Tests.Emulator;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 

@@ -1,5 +1,5 @@
 using Microsoft.AspNetCore.Http;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
 
 namespace NomadNodes.Tests.Emulator;
 

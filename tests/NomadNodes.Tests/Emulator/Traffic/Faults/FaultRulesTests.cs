@@ -1,5 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;

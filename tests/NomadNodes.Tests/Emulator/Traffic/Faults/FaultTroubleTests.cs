@@ -1,6 +1,6 @@
 using System.Net;
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

@@ -1,5 +1,5 @@
 using System.Text;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 using NomadNodes.Tests.Http;
 

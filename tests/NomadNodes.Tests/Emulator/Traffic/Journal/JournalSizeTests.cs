@@ -1,6 +1,6 @@
 using System.Net;
 using System.Runtime.InteropServices;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Http;
 using NomadNodes.Tests.Support;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Http;

@@ -1,4 +1,4 @@
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Tests.Http;
 
 namespace NomadNodes.Tests.Emulator;

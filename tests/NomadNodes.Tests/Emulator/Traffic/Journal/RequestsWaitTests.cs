@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Journal;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 

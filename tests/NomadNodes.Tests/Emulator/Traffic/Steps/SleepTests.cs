@@ -1,7 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
 using NomadNodes.Simulation;
 using NomadNodes.Tests.Support;

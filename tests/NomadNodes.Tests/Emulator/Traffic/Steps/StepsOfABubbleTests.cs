@@ -1,6 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Explanations;
+using NomadNodes.Emulator.Sweeps;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
-using NomadNodes.Emulator;
+using NomadNodes.Emulator.Clock;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
