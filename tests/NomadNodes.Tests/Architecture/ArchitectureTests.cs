@@ -4,12 +4,18 @@ namespace NomadNodes.Tests.Architecture;
 
 public sealed class ArchitectureTests
 {
-    // The folders of src/NomadNodes. Each may use only those before it.
+    // The folders of src/NomadNodes. Each may use only those before it. Emulator itself is not one, because its subfolders
+    // would see its types without naming it.
     private static readonly string[] Order =
     [
         "Model", "Errors", "Settings", "Hcl", "Storage", "State", "Authentication", "Http", "Scheduling", "Acl", "Namespaces", "Variables",
         "Events", "Jobs", "ServiceDiscovery", "Nodes", "NodePools", "Deployments", "Allocations", "Evaluations", "Simulation", "Agent",
-        "Emulator", "Hosting",
+        "Emulator/Binding", "Emulator/Requests", "Emulator/Journal", "Emulator/Seeding", "Emulator/Allocations", "Emulator/Clutter",
+        "Emulator/Nodes", "Emulator/Replacements", "Emulator/Faults", "Emulator/Conditions", "Emulator/Warnings", "Emulator/Clock",
+        "Emulator/Clusters", "Emulator/Explanations", "Emulator/Sweeps", "Emulator/Checks", "Emulator/Injection", "Emulator/Steps",
+        "Emulator/Traffic", "Emulator/History", "Emulator/Rehearsals", "Emulator/Scripts", "Emulator/Feed", "Emulator/Dashboard",
+        "Emulator/Pages", "Emulator/Api",
+        "Hosting",
     ];
 
     [Fact]
@@ -31,16 +37,27 @@ public sealed class ArchitectureTests
         where Array.IndexOf(Order, used) > Array.IndexOf(Order, file.Folder)
         select $"{file.Path} uses {used}");
 
+    [Theory]
+    [InlineData("using NomadNodes.Emulator.Sweeps;", "Emulator/Sweeps")]
+    [InlineData("using static NomadNodes.Emulator.Sweeps.RunName;", "Emulator/Sweeps")]
+    [InlineData("global::NomadNodes.Emulator.Sweeps.ServerSweep sweep;", "Emulator/Sweeps")]
+    [InlineData("Emulator.Sweeps.ServerSweep sweep;", "Emulator/Sweeps")]
+    [InlineData("var depth = Sweeps.RunName.MaxDepth;", "Emulator/Sweeps")]
+    [InlineData("Hosting.ClusterDirectory clusters;", "Hosting")]
+    [InlineData("var rows = state.Nodes.Rows.Concat(Warnings.Read());")]
+    public void UsedFolders_AreFoundByEachKindOfName(string code, params string[] expected) =>
+        Assert.Equal(expected, new SourceFile("Emulator/Faults/Example.cs", code).UsedFolders);
+
     /// <summary>Without this, a file could use a later folder and not name it. The public types of Hosting keep their namespace.</summary>
     [Fact]
-    public void Namespace_IsThatOfTheTopFolder()
+    public void Namespace_IsThatOfTheFolder()
     {
         var inRoot = SourceFile.All.Where(file => file.Namespace == "NomadNodes").ToList();
 
         Assert.Equal(["ServerApp", "ServerAppOptions", "StartBanner"], inRoot.Select(file => file.Name).Order());
         Assert.All(
             SourceFile.All.Except(inRoot),
-            file => Assert.StartsWith($"NomadNodes.{file.Folder}.", file.Namespace + ".", StringComparison.Ordinal));
+            file => Assert.StartsWith($"NomadNodes.{file.Folder.Replace('/', '.')}.", file.Namespace + ".", StringComparison.Ordinal));
         Assert.DoesNotContain(
             SourceFile.All, file => file.Folder != "Hosting" && file.Words.Overlaps(inRoot.Select(root => root.Name)));
     }
@@ -53,7 +70,7 @@ public sealed class ArchitectureTests
     [Fact]
     public void OnlyEndpoints_KnowAspNet() => Assert.All(
         FilesWith("Microsoft.AspNetCore"),
-        file => Assert.True(file.IsEndpoint || file.Folder is "Hosting" or "Http" or "Emulator", file.Path));
+        file => Assert.True(file.IsEndpoint || file.Folder.Split('/')[0] is "Hosting" or "Http" or "Emulator", file.Path));
 
     /// <summary>Services get what they use by constructor. BindAsync and IResult have only the request to get it from.</summary>
     [Fact]
