@@ -2,9 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using Microsoft.AspNetCore.Http;
-using NomadNodes.Testing.Control;
-using NomadNodes.Testing.Handles;
 
 namespace NomadNodes.Testing.Tests;
 
