@@ -157,6 +157,7 @@ withPage("replacing a job asks, in any letter case of its fields", async (page, 
   await click(page, "Register a job…");
   for (const [job, name] of [
     [{ id: "webapp" }, "webapp"], [{ PolicyOverride: true, job: { Id: "webapp" } }, "webapp"], [{ id: "cart", namespace: "shop" }, "shop/cart"],
+    [{ Namespace: "shop", Job: { ID: "cart", Namespace: "default" } }, "shop/cart"],
   ]) {
     await page.locator("[name=Job]").fill(JSON.stringify(job));
     await click(page, "Register");
