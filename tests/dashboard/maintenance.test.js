@@ -89,6 +89,8 @@ for (const NomadVersion of ["1.6", "1.7", "1.9", "1.11", "2.0"]) {
 
     const [ready, ineligible, ...draining] = await server.send("GET", "/v1/nodes");
     await server.send("PUT", `/v1/node/${ineligible.ID}/eligibility`, { Eligibility: "ineligible" });
+    // The drain of an idle node would complete at once.
+    await server.send("PUT", "/_emulator/allocations", draining.map(({ ID }) => ({ NodeID: ID, Job: { ...web, ID }, ClientStatus: "running" })));
     for (const { ID } of draining) await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline: hour } });
 
     assert.deepEqual(await namesOf("ready", 1), [ready.Name]);
