@@ -86,22 +86,8 @@ internal static class ContentCodings
 }
 
 /// <summary>A stream that writes to a buffer, because the compressors support only streams.</summary>
-internal sealed class BufferStream(IBufferWriter<byte> target) : Stream
+internal sealed class BufferStream(IBufferWriter<byte> target) : WriteOnlyStream
 {
-    public override bool CanRead => false;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => true;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
-
     public override void Write(ReadOnlySpan<byte> buffer) => target.Write(buffer);
 
     public override void Write(byte[] buffer, int offset, int count) => target.Write(buffer.AsSpan(offset, count));
@@ -109,10 +95,4 @@ internal sealed class BufferStream(IBufferWriter<byte> target) : Stream
     public override void Flush()
     {
     }
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 }

@@ -16,11 +16,8 @@ internal static class ControlDocs
     public static readonly ParameterDoc NodeId =
         ParameterDoc.Path("id", "The full ID of the node.", "f7476465-4d6e-c0de-26d0-e383c49be941");
 
-    public static ResponseDoc Rejected => new(
-        403,
-        "The caller is not allowed to use the control API",
-        ResponseDoc.Json,
-        new Example("""{"Errors": ["The control API accepts requests from this machine only."]}""", typeof(ErrorsResponse)))
+    public static ResponseDoc Rejected => Error(
+        403, "The caller is not allowed to use the control API", "The control API accepts requests from this machine only.") with
     {
         SharedAs = "ControlDenied",
     };
@@ -34,11 +31,7 @@ internal static class ControlDocs
         [
             done,
             Invalid("'x' is not a full node ID."),
-            new ResponseDoc(
-                404,
-                "The node does not exist",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["node not found"]}""", typeof(ErrorsResponse))),
+            Error(404, "The node does not exist", "node not found"),
             Rejected,
         ],
     };
@@ -63,11 +56,7 @@ internal static class ControlDocs
             [
                 done,
                 Invalid("'x y' is not a valid name."),
-                new ResponseDoc(
-                    404,
-                    "The name does not exist",
-                    ResponseDoc.Json,
-                    new Example($$"""{"Errors": ["{{missing}}"]}""", typeof(ErrorsResponse))),
+                Error(404, "The name does not exist", missing),
                 Rejected,
             ],
         };
@@ -76,9 +65,13 @@ internal static class ControlDocs
 
     public static ResponseDoc Response(string description, Example example) => new(200, description, ResponseDoc.Json, example);
 
-    public static ResponseDoc Unmet(string error) =>
-        new(417, "The check has failed", ResponseDoc.Json, new Example($$"""{"Errors": ["{{error}}"]}""", typeof(ErrorsResponse)));
+    public static ResponseDoc Unmet(string error) => Error(417, "The check has failed", error);
 
-    public static ResponseDoc Invalid(string error) =>
-        new(400, "All validation errors", ResponseDoc.Json, new Example($$"""{"Errors": ["{{error}}"]}""", typeof(ErrorsResponse)));
+    public static ResponseDoc Invalid(string error) => Error(400, "All validation errors", error);
+
+    public static ResponseDoc Error(int status, string description, params string[] errors) => new(
+        status,
+        description,
+        ResponseDoc.Json,
+        new Example($$"""{"Errors": ["{{string.Join("\", \"", errors)}}"]}""", typeof(ErrorsResponse)));
 }

@@ -46,11 +46,7 @@ internal static class ConditionDocs
         Responses =
         [
             Current,
-            new ResponseDoc(
-                409,
-                "The cluster has no leader that could fail",
-                ResponseDoc.Json,
-                new Example($$"""{"Errors": ["{{ConditionErrors.ElectionWithoutQuorum.Text}}"]}""", typeof(ErrorsResponse))),
+            ControlDocs.Error(409, "The cluster has no leader that could fail", ConditionErrors.ElectionWithoutQuorum.Text),
             ControlDocs.Rejected,
         ],
         Details = """

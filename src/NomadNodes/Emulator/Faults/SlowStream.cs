@@ -1,28 +1,15 @@
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using NomadNodes.Http;
 
 namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Sends the body of a response at the rate of a fault rule. The rest is sent at once when the rule is removed.</summary>
-internal sealed class SlowStream(Stream target, long bytesPerSecond, AppliedFault fault, CancellationToken gone) : Stream
+internal sealed class SlowStream(Stream target, long bytesPerSecond, AppliedFault fault, CancellationToken gone) : WriteOnlyStream
 {
     private const int PiecesPerSecond = 10;
 
     private readonly int _pieceSize = (int)Math.Clamp(bytesPerSecond / PiecesPerSecond, 1, int.MaxValue);
-
-    public override bool CanRead => false;
-
-    public override bool CanSeek => false;
-
-    public override bool CanWrite => true;
-
-    public override long Length => throw new NotSupportedException();
-
-    public override long Position
-    {
-        get => throw new NotSupportedException();
-        set => throw new NotSupportedException();
-    }
 
     /// <summary>Sends the response that a delegate writes.</summary>
     public static async Task SendAsync(HttpContext context, long bytesPerSecond, AppliedFault fault, RequestDelegate response)
@@ -64,10 +51,4 @@ internal sealed class SlowStream(Stream target, long bytesPerSecond, AppliedFaul
     public override void Flush() => throw new NotSupportedException();
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override int Read(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    public override long Seek(long offset, SeekOrigin origin) => throw new NotSupportedException();
-
-    public override void SetLength(long value) => throw new NotSupportedException();
 }

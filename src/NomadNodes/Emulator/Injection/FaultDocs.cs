@@ -110,11 +110,7 @@ internal static class FaultDocs
         Responses =
         [
             All,
-            new ResponseDoc(
-                404,
-                "The rule does not exist",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["The rule 'slow' does not exist. There are no rules."]}""", typeof(ErrorsResponse))),
+            ControlDocs.Error(404, "The rule does not exist", "The rule 'slow' does not exist. There are no rules."),
             ControlDocs.Rejected,
         ],
     };

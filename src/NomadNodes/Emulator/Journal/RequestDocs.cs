@@ -45,19 +45,12 @@ internal static class RequestDocs
         ParameterDoc.Switch("pending", "True selects requests that are waiting for their response, and false selects the others.", "false"),
     ];
 
-    private static readonly ResponseDoc Wrong = new(
-        400,
-        "All validation errors",
-        ResponseDoc.Json,
-        new Example("""{"Errors": ["pending: 'x' is not true or false."]}""", typeof(ErrorsResponse)));
+    private static readonly ResponseDoc Wrong = ControlDocs.Invalid("pending: 'x' is not true or false.");
 
-    private static readonly ResponseDoc Off = new(
+    private static readonly ResponseDoc Off = ControlDocs.Error(
         409,
         "The request journal is off",
-        ResponseDoc.Json,
-        new Example(
-            """{"Errors": ["The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one."]}""",
-            typeof(ErrorsResponse)));
+        "The request journal is off, because the setting Journal:Capacity is 0. Start the server with a larger one.");
 
     public static readonly EndpointDoc List = new("List the recorded requests")
     {
@@ -118,19 +111,13 @@ internal static class RequestDocs
         [
             ControlDocs.Response("The requests have arrived.", Found),
             Wrong,
-            new ResponseDoc(
+            ControlDocs.Error(
                 408,
                 "Too few requests arrived in time",
-                ResponseDoc.Json,
-                new Example(
-                    """{"Errors": ["0 of 1 requests that match arrived within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200 (another path)"]}""",
-                    typeof(ErrorsResponse))),
+                "0 of 1 requests that match arrived within 5s. The journal contains 1 request:",
+                "1: GET /v1/nodes: 200 (another path)"),
             Off,
-            new ResponseDoc(
-                503,
-                "The server is stopping",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
+            ControlDocs.Error(503, "The server is stopping", "The server is stopping."),
             ControlDocs.Rejected,
         ],
     };

@@ -20,23 +20,13 @@ internal static class WatcherDocs
         Responses =
         [
             ControlDocs.Response("The clients are waiting.", """{"Watchers": [{"Path": "/v1/nodes", "Query": "index=21"}]}"""),
-            new ResponseDoc(
-                400,
-                "All validation errors",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["count: 'x' is not a whole number between 1 and 1000000."]}""", typeof(ErrorsResponse))),
-            new ResponseDoc(
+            ControlDocs.Invalid("count: 'x' is not a whole number between 1 and 1000000."),
+            ControlDocs.Error(
                 408,
                 "Too few clients are waiting",
-                ResponseDoc.Json,
-                new Example(
-                    """{"Errors": ["0 of 1 clients had seen the present state and waited for changes within 5s. The journal contains 1 request:", "1: GET /v1/nodes: 200"]}""",
-                    typeof(ErrorsResponse))),
-            new ResponseDoc(
-                503,
-                "The server is stopping",
-                ResponseDoc.Json,
-                new Example("""{"Errors": ["The server is stopping."]}""", typeof(ErrorsResponse))),
+                "0 of 1 clients had seen the present state and waited for changes within 5s. The journal contains 1 request:",
+                "1: GET /v1/nodes: 200"),
+            ControlDocs.Error(503, "The server is stopping", "The server is stopping."),
             ControlDocs.Rejected,
         ],
         Details = """

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 
@@ -75,20 +76,10 @@ internal readonly record struct BootMembers(TimeSpan? JoinAfter, TimeSpan? Ready
 
     private static void WriteOthers(Utf8JsonWriter writer, JsonElement node, string[] names)
     {
-        if (node.ValueKind != JsonValueKind.Object)
-        {
-            writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(node), skipInputValidation: true);
-            return;
-        }
-
-        writer.WriteStartObject();
-        foreach (var member in node.EnumerateObject().Where(member => !IsOneOf(member, names)))
-        {
-            writer.WritePropertyName(member.Name);
-            writer.WriteRawValue(JsonMarshal.GetRawUtf8Value(member.Value), skipInputValidation: true);
-        }
-
-        writer.WriteEndObject();
+        var others = node.ValueKind == JsonValueKind.Object
+            ? DocumentNode.ObjectOf(node.EnumerateObject().Where(member => !IsOneOf(member, names))).Span
+            : JsonMarshal.GetRawUtf8Value(node);
+        writer.WriteRawValue(others, skipInputValidation: true);
     }
 
     private static TimeSpan? ReadTime(JsonElement element, string name, string place, DocumentErrors errors)

@@ -23,11 +23,8 @@ internal static class RestartDocs
         [
             Count,
             ControlDocs.Invalid("Downtime: 'long' is not a valid duration. Use 0s to 1h, such as 500ms."),
-            new ResponseDoc(
-                409,
-                "The cluster is in memory, or the server is starting or stopping",
-                ResponseDoc.Json,
-                new Example($$"""{"Errors": ["{{RestartControlEndpoints.InMemory.Text}}"]}""", typeof(ErrorsResponse))),
+            ControlDocs.Error(
+                409, "The cluster is in memory, or the server is starting or stopping", RestartControlEndpoints.InMemory.Text),
             ControlDocs.Rejected,
         ],
         Details = """
