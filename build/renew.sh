@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Renews the generated files: the copies of the fixtures, the schema of seeds, the API document and the list of stored members.
+# Renews the generated files: the fixtures' version and licence, the schema of seeds, the API document and the list of stored members.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source build/common.sh

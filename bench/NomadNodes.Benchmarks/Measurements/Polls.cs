@@ -15,12 +15,6 @@ internal static partial class Polls
     {
         using var server = await ServerProcess.StartAsync(folder, "--Clock:Mode=manual", "--Seed=empty", "--Log:Level=off");
         await server.GenerateNodesAsync(3);
-        // An older program cannot share its clock.
-        if ((await server.GetAsync("/_emulator/clock"))["Elapsed"] is null)
-        {
-            return double.NaN;
-        }
-
         await using var nomad = NomadServer.Connect(new Uri($"http://127.0.0.1:{server.Port}"));
         var start = Stopwatch.GetTimestamp();
         await RunServiceAsync(nomad, span, pause);

@@ -46,6 +46,6 @@ internal sealed class CurrentMode(ServerSettings settings, bool followsProvider 
     // Nobody can shorten the waits of a real clock. The clock at the start counts, so that pausing a running one changes no behaviour.
     private bool IsRealistic => Value.Realistic ?? (followsProvider || settings.Clock.Mode is not ClockMode.Real);
 
-    // A test that asks for the realistic mode gets all of it, also from a server whose settings file lists each part as false.
+    // A test that asks for the realistic mode gets all of it, even if the server's settings turn a part off.
     private bool IsOn(bool? part) => Value.Realistic is true || (part ?? IsRealistic);
 }
