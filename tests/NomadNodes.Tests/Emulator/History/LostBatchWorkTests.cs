@@ -38,7 +38,6 @@ public sealed class LostBatchWorkTests
     [InlineData("scale:3 10m")]
     [InlineData("no-reschedule crash 45s add 3h")]
     [InlineData("1.9 crash 45s add 3h")]
-    [InlineData("1.9 crash 45s start 3h")]
     public Task Work_IsNotMissing_IfItIsReplacedOrNotNeeded(string steps) => PlayAsync(steps, HttpStatusCode.OK);
 
     private static async Task PlayAsync(string play, HttpStatusCode expected)

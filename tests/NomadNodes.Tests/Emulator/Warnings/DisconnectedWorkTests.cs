@@ -34,7 +34,7 @@ public sealed class DisconnectedWorkTests() : WarningTest(useJobTimes: true)
     [InlineData("service", "spare drain silence 5m", "reboot")]
     [InlineData("service", "spare silence 5m", "purge")]
     [InlineData("service", "drain silence 2m spare 5m", "terminate purge")]
-    [InlineData("service", "drain silence 2m", "stop 1s terminate purge")]
+    [InlineData("service", "drain silence 2m", "stop terminate purge")]
     [InlineData("service", "drain silence 2m cancel", "terminate purge")]
     [InlineData("unreplaced", "silence 5m", "terminate purge")]
     [InlineData("unreplaced", "silence 5m", "reboot")]
