@@ -46,7 +46,8 @@ internal sealed partial class HclLexer(string text, HclSyntax syntax)
     {
         while (true)
         {
-            var rest = text.AsSpan(_offset).TrimStart(" \t\r\n");
+            // In joined pool files, each part can begin with a byte order mark.
+            var rest = text.AsSpan(_offset).TrimStart(syntax is HclSyntax.Version2 ? " \t\r\n\uFEFF" : " \t\r\n");
             _offset = text.Length - rest.Length;
             switch (rest)
             {

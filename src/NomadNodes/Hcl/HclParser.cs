@@ -100,11 +100,13 @@ internal sealed class HclParser
         };
     }
 
-    private static string DescribeWrongItem(List<HclToken> keys, HclToken next) => (keys.Count, next.Text) switch
+    private string DescribeWrongItem(List<HclToken> keys, HclToken next) => (keys.Count, next.Text) switch
     {
         (0, "=") => "no object keys found!",
         (0, "{") => "expected: IDENT | STRING got: LBRACE",
         (_, "=") => "nested object expected: LBRACE got: ASSIGN",
+        // Nomad: the error for a pool file does not quote the keys, which can be a value that lacks its equals sign or its quotes.
+        ( > 0, "}" or "") when _isVersion2 => "expected start of object ('{') or assignment ('=')",
         ( > 0, "}" or "") => $"key '{string.Join(' ', keys.Select(key => key.Text))}' expected start of object ('{{') or assignment ('=')",
         _ => $"expected: IDENT | STRING | ASSIGN | LBRACE got: {next.GoName}",
     };

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -47,6 +48,31 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
         Assert.Equal(
             ("Zoë", "gpu", "ready"),
             (node.GetProperty("Name").GetString(), node.GetProperty("NodePool").GetString(), node.GetProperty("Status").GetString()));
+    }
+
+    [Theory]
+    [InlineData("utf-8", """{"NodePools": [{"Name": "a"}]}""", """{"NodePools": [{"Name": "b", "Description": "<MARK>"}]}""")]
+    [InlineData("utf-16", """{"NodePools": [{"Name": "a"}]} // a""", """{"NodePools": [{"Name": "b", "Description": "<MARK>"}]}""")]
+    [InlineData("utf-8", """node_pool "a" {}""", """node_pool "b" { description = "<MARK>" }""")]
+    public async Task JoinedFiles_MayEachBeginWithAMark_WhichStaysInAString(string encoding, string first, string second)
+    {
+        var text = $"MARKMARK{first}\r\nMARK{second}".Replace("MARK", "\uFEFF", StringComparison.Ordinal);
+
+        var (status, response) = await PutAsync("/_emulator/state", Encoding.GetEncoding(encoding).GetBytes(text));
+
+        Assert.True(status is HttpStatusCode.OK, response);
+        await server.SendOkAsync("GET", "/v1/node/pool/a");
+        Assert.Equal("<\uFEFF>", (await server.SendOkAsync("GET", "/v1/node/pool/b")).GetProperty("Description").GetString());
+    }
+
+    [Fact]
+    public void DocumentInUtf8_IsParsedWithoutACopy()
+    {
+        var bytes = Encoding.UTF8.GetBytes('\uFEFF' + Plain);
+
+        var root = Assert.Single(JsonRoots.Parse(DocumentText.Decode(bytes, [])!.Value, allowsSeveral: true, [], "")!);
+
+        Assert.True(JsonMarshal.GetRawUtf8Value(root).Overlaps(bytes));
     }
 
     [Theory]
@@ -113,6 +139,8 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
     [InlineData(new byte[] { (byte)'{', 0, (byte)'}', 0 }, "The body is not valid JSON (line 1, byte 2).")]
     [InlineData(new byte[] { (byte)'{', (byte)'\n', (byte)'"', 0xEB, (byte)'"' }, "The body is not UTF-8 (line 2). Save it as UTF-8.")]
     [InlineData(new byte[] { 0xEF, 0xBB, 0xBF, (byte)'\n', (byte)'\n', 0xEB }, "The body is not UTF-8 (line 3). Save it as UTF-8.")]
+    [InlineData(new byte[] { 0xFF, 0xFE, (byte)'{' }, "The body is not valid UTF-16. Save it as UTF-8.")]
+    [InlineData(new byte[] { 0xFF, 0xFE, (byte)'"', 0, 0, 0xD8, (byte)'"', 0 }, "The body is not valid UTF-16. Save it as UTF-8.")]
     public async Task Body_WithoutText_IsAnError(byte[] body, string error)
     {
         var (status, response) = await PutAsync("/_emulator/state", body);
@@ -127,6 +155,8 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
     [InlineData("""{"Nodes": [,]}""", "(line 1, byte 12)")]
     [InlineData("""{"Nodes": [{},,]}""", "(line 1, byte 15)")]
     [InlineData("""// a comment {"Nodes": []}""", "has only comments")]
+    [InlineData("{}\n\uFEFF{}\uFEFF [nope]", "(line 2, byte 12)")]
+    [InlineData("{}\n{\n nope}", "(line 3, byte 2)")]
     public async Task OtherMistakes_AreErrors(string body, string error)
     {
         var errors = await server.ErrorsAsync(HttpStatusCode.BadRequest, "PUT", "/_emulator/state", body);

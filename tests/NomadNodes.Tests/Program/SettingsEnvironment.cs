@@ -1,3 +1,4 @@
+using System.Text;
 using NomadNodes.Cli;
 using NomadNodes.Settings;
 
@@ -15,7 +16,9 @@ internal sealed class SettingsEnvironment : IDisposable
 
     public (ServerSettings Settings, IReadOnlyList<string> Errors) Read(params string[] args) => SettingsSources.Read(args, Folder, Prefix);
 
-    public void WriteFile(string text) => File.WriteAllText(Path.Combine(Folder, "appsettings.json"), text);
+    public void WriteFile(string text) => WriteFile(Encoding.UTF8.GetBytes(text));
+
+    public void WriteFile(byte[] bytes) => File.WriteAllBytes(Path.Combine(Folder, "appsettings.json"), bytes);
 
     public void SetVariable(string key, string value)
     {

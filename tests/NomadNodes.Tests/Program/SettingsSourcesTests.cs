@@ -1,3 +1,4 @@
+using System.Text;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -155,6 +156,27 @@ public sealed class SettingsSourcesTests : IDisposable
         _environment.WriteFile(text);
 
         Assert.EndsWith(end, Assert.Single(_environment.Read().Errors), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void File_IsAnError_IfItIsNotValidInItsEncoding()
+    {
+        _environment.WriteFile(Encoding.Latin1.GetBytes("{\n\"Agent\": {\"Name\": \"Büro\"}}"));
+
+        Assert.EndsWith(
+            "appsettings.json: The file is not UTF-8 (line 2). Save it as UTF-8.",
+            Assert.Single(_environment.Read().Errors),
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    public void File_IsRead_InTheEncodingOfItsMark(string encoding)
+    {
+        _environment.WriteFile(Encoding.GetEncoding(encoding).GetBytes("\uFEFF{\"Agent\": {\"Name\": \"Büro\"}}"));
+
+        Assert.Equal("Büro", _environment.Read().Settings.Agent.Name);
     }
 
     public void Dispose() => _environment.Dispose();

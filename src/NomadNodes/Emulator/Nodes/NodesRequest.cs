@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using NomadNodes.Emulator.Binding;
 using NomadNodes.Emulator.Seeding;
@@ -38,7 +37,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
             return null;
         }
 
-        var request = ReadIfFlawless(text) ?? CheckedJson.Parse(text, errors, Read, join: SeedParts.Join);
+        var request = ReadIfFlawless(text.Span) ?? CheckedJson.ParseText(text, errors, Read, join: SeedParts.Join);
         if (request is not null)
         {
             errors.AddRange(NodeValidation.ValidateSent(request.Nodes, request.IsAlone));
@@ -48,7 +47,7 @@ internal sealed record NodesRequest(IReadOnlyList<Node> Nodes, bool Fill, IReadO
     }
 
     // The serializer makes adding thousands of complete nodes almost three times slower. Only errors, warnings and rare fields need it.
-    private static NodesRequest? ReadIfFlawless(string text) => StoredReader.ReadStrictly(Encoding.UTF8.GetBytes(text), ReadListOrWrapped);
+    private static NodesRequest? ReadIfFlawless(ReadOnlySpan<byte> text) => StoredReader.ReadStrictly(text, ReadListOrWrapped);
 
     private static NodesRequest? ReadListOrWrapped(ref StoredReader reader)
     {

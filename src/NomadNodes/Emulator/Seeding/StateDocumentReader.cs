@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Settings;
@@ -14,6 +15,9 @@ internal static class StateDocumentReader
 {
     // Editors use this member to find the schema. It has no effect here.
     private const string Schema = "$schema";
+
+    private const string Forms = "A seed is a JSON object, Nomad's JSON of nodes, node pools or a job, "
+        + "or HCL that has only node_pool blocks. A job in HCL must be converted: nomad job run -output FILE";
 
     /// <summary>The names of all members of the document.</summary>
     internal static readonly IReadOnlyList<string> Members =
@@ -38,10 +42,9 @@ internal static class StateDocumentReader
     public static StateDocument? Read(
         ReadOnlyMemory<byte> bytes, JobLimits limits, DocumentErrors errors, string source = DocumentSource.Body)
     {
-        var text = DocumentText.Decode(bytes, errors, source);
-        var json = text is not null && PoolFile.IsPoolFile(text) ? PoolFile.ToSeed(text, source, errors) : text;
-        if (json is null
-            || CheckedJson.Parse(json, errors, (root, found) => ReadAnyForm(root, limits, found, source), source, SeedParts.Join)
+        if (DocumentText.Decode(bytes, errors, source) is not { } text
+            || ToJson(text, errors, source) is not { } json
+            || CheckedJson.ParseText(json, errors, (root, found) => ReadAnyForm(root, limits, found, source), source, SeedParts.Join)
                 is not { } document)
         {
             return null;
@@ -49,6 +52,26 @@ internal static class StateDocumentReader
 
         errors.AddRange(document.Index is null ? SeedValidation.Validate(document) : ExportedStateValidation.Validate(document));
         return errors.Count == 0 ? document : null;
+    }
+
+    private static ReadOnlyMemory<byte>? ToJson(ReadOnlyMemory<byte> text, DocumentErrors errors, string source)
+    {
+        if (JsonRoots.DescribeFirstToken(text.Span) is not { } error)
+        {
+            return text;
+        }
+
+        var other = Encoding.UTF8.GetString(text.Span);
+        if (!PoolFile.IsPoolFile(other))
+        {
+            errors.Add($"{source} {error} {Forms}");
+        }
+        else if (PoolFile.ToSeed(other, source, errors) is { } seed)
+        {
+            return Encoding.UTF8.GetBytes(seed);
+        }
+
+        return null;
     }
 
     private static StateDocument? ReadAnyForm(JsonElement root, JobLimits limits, DocumentErrors errors, string source)

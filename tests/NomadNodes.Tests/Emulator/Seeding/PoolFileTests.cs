@@ -71,6 +71,35 @@ public sealed class PoolFileTests
         Assert.Contains(error, Assert.Single(errors), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("meta {\napi_token \"hush\"\n}")]
+    [InlineData("meta {\npassword = 7hush\n}")]
+    [InlineData("meta {\npassword = hush hush\n}")]
+    [InlineData("meta {\npassword: hush\n}")]
+    [InlineData("description = 7hush\nmeta {\n}")]
+    public void Error_QuotesNoValue(string body)
+    {
+        DocumentErrors errors = [];
+
+        Assert.Null(StateDocumentReader.Read(FileOf(body), JobLimits.Default, errors));
+
+        Assert.DoesNotContain("hush", Assert.Single(errors), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("job \"web\" {\n}")]
+    [InlineData("# Ours.\ndatacenter \"east\" {\n}\nnode_pool \"spare\" {\n}")]
+    [InlineData("namespace \"team\" {\n}")]
+    [InlineData("/* Ours. */ <html>")]
+    public void OtherText_GetsTheFormsOfASeed(string text)
+    {
+        DocumentErrors errors = [];
+
+        Assert.Null(StateDocumentReader.Read(Encoding.UTF8.GetBytes(text), JobLimits.Default, errors));
+
+        Assert.Matches(@"^The body is not valid JSON \(.*\)\. A seed is .* node_pool .* nomad job run -output", Assert.Single(errors));
+    }
+
     private static byte[] FileOf(string body) => Encoding.UTF8.GetBytes($"node_pool \"p\" {{\n{body}\n}}\n");
 
     private static NodePool Read(string body)

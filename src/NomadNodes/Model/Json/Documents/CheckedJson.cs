@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -16,7 +15,7 @@ internal static class CheckedJson
     /// <summary>Decodes and parses the body of a request, and passes its root to <paramref name="read"/>.</summary>
     /// <returns>The result, or null if there are errors.</returns>
     public static T? Parse<T>(ReadOnlyMemory<byte> body, DocumentErrors errors, Func<JsonElement, DocumentErrors, T?> read)
-        where T : class => DocumentText.Decode(body, errors) is { } text ? Parse(text, errors, read) : null;
+        where T : class => DocumentText.Decode(body, errors) is { } text ? ParseText(text, errors, read) : null;
 
     /// <summary>Parses a document and passes its root to <paramref name="read"/>, which adds its validation errors to the list.</summary>
     /// <param name="text">The text of the document (<see cref="DocumentText"/>).</param>
@@ -25,15 +24,15 @@ internal static class CheckedJson
     /// <param name="source">The name of the document in error messages.</param>
     /// <param name="join">Makes one document of several that follow each other. Without it, they are an error.</param>
     /// <returns>The result, or null if there are errors.</returns>
-    public static T? Parse<T>(
-        string text,
+    public static T? ParseText<T>(
+        ReadOnlyMemory<byte> text,
         DocumentErrors errors,
         Func<JsonElement, DocumentErrors, T?> read,
         string source = DocumentSource.Body,
         Func<IReadOnlyList<JsonElement>, DocumentErrors, JsonDocument?>? join = null)
         where T : class
     {
-        if (ParseRoots(text, allowsSeveral: join is not null, errors, source) is not { } roots)
+        if (JsonRoots.Parse(text, allowsSeveral: join is not null, errors, source) is not { } roots)
         {
             return null;
         }
@@ -51,12 +50,6 @@ internal static class CheckedJson
             return null;
         }
     }
-
-    /// <summary>Returns the message for a syntax error, which follows the name of the document.</summary>
-    /// <remarks>It has only the position, because the parser's message quotes content that can be secret.</remarks>
-    public static string Describe(Exception error) => error is JsonException { LineNumber: { } line, BytePositionInLine: { } at }
-        ? $"is not valid JSON (line {line + 1}, byte {at + 1})."
-        : "is not valid JSON.";
 
     /// <summary>Reads a value.</summary>
     /// <param name="element">The JSON element.</param>
@@ -185,35 +178,6 @@ internal static class CheckedJson
     {
         var rest = path is null ? "" : path.TrimStart('$');
         return place.Length == 0 ? rest.TrimStart('.') : place + rest;
-    }
-
-    /// <returns>At least one root, or null after an error.</returns>
-    private static List<JsonElement>? ParseRoots(string text, bool allowsSeveral, List<string> errors, string source)
-    {
-        List<JsonElement> roots = [];
-        var reader = new Utf8JsonReader(
-            Encoding.UTF8.GetBytes(text),
-            new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, AllowMultipleValues = allowsSeveral });
-        try
-        {
-            while (reader.Read())
-            {
-                roots.Add(JsonElement.ParseValue(ref reader));
-            }
-        }
-        catch (JsonException error)
-        {
-            errors.Add($"{source} {Describe(error)}");
-            return null;
-        }
-
-        if (roots.Count == 0)
-        {
-            errors.Add($"{source} has only comments.");
-            return null;
-        }
-
-        return roots;
     }
 
     private static string Advice(string name, IReadOnlyCollection<string> members)

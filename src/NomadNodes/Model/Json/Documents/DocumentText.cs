@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.IO.Pipelines;
 using System.Text;
 using System.Text.Unicode;
 
@@ -9,33 +11,83 @@ internal static class DocumentText
     /// <summary>The error for a blank document, which follows the name of the document.</summary>
     public const string Empty = "is empty. If it is the output of a command, check that the command succeeded.";
 
-    // If this encoding had no mark, the reader would change to a lenient one when it finds a mark.
-    private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true);
+    private const int LongestMark = 4;
 
     /// <param name="bytes">The document as it was saved.</param>
     /// <param name="errors">Receives the validation error.</param>
     /// <param name="source">The name of the document in error messages.</param>
-    /// <returns>The text, or null if it is blank or cannot be decoded.</returns>
-    public static string? Decode(ReadOnlyMemory<byte> bytes, List<string> errors, string source = DocumentSource.Body)
+    /// <returns>
+    /// The text in UTF-8, or null if it is blank or cannot be decoded. A document in UTF-8 is not copied, because it can be very large.
+    /// </returns>
+    public static ReadOnlyMemory<byte>? Decode(ReadOnlyMemory<byte> bytes, List<string> errors, string source = DocumentSource.Body)
     {
+        var encoding = EncodingOf(bytes.Span);
         try
         {
-            using var reader = new StreamReader(new MemoryStream(bytes.ToArray()), StrictUtf8);
-            var text = reader.ReadToEnd();
-            if (!string.IsNullOrWhiteSpace(text))
+            var text = encoding is UTF8Encoding ? bytes : Transcode(bytes, encoding);
+            if (!Utf8.IsValid(text.Span))
             {
-                return text;
+                errors.Add($"{source} is not UTF-8 (line {FirstInvalidLine(text.Span)}). Save it as UTF-8.");
             }
-
-            errors.Add($"{source} {Empty}");
+            else if (SkipBlanks(text.Span, 0) == text.Length)
+            {
+                errors.Add($"{source} {Empty}");
+            }
+            else
+            {
+                return text.Span.StartsWith(Encoding.UTF8.Preamble) ? text[Encoding.UTF8.Preamble.Length..] : text;
+            }
         }
         catch (DecoderFallbackException)
         {
-            // The exception has only the position in the reader's buffer.
-            Utf8.ToUtf16(bytes.Span, new char[bytes.Length], out var valid, out _, replaceInvalidSequences: false);
-            errors.Add($"{source} is not UTF-8 (line {bytes.Span[..valid].Count((byte)'\n') + 1}). Save it as UTF-8.");
+            errors.Add($"{source} is not valid {encoding.WebName.ToUpperInvariant()}. Save it as UTF-8.");
         }
 
         return null;
+    }
+
+    /// <summary>Gets the position after white space and byte order marks. In joined files, each part can begin with a mark.</summary>
+    public static int SkipBlanks(ReadOnlySpan<byte> text, int start)
+    {
+        var rest = text[start..].TrimStart(" \t\r\n"u8);
+        while (rest.StartsWith(Encoding.UTF8.Preamble))
+        {
+            rest = rest[Encoding.UTF8.Preamble.Length..].TrimStart(" \t\r\n"u8);
+        }
+
+        return text.Length - rest.Length;
+    }
+
+    private static Encoding EncodingOf(ReadOnlySpan<byte> bytes)
+    {
+        using var reader = new StreamReader(new MemoryStream(bytes[..Math.Min(bytes.Length, LongestMark)].ToArray()));
+        reader.Peek();
+        return reader.CurrentEncoding;
+    }
+
+    private static ReadOnlyMemory<byte> Transcode(ReadOnlyMemory<byte> bytes, Encoding encoding)
+    {
+        var strict = Encoding.GetEncoding(encoding.CodePage, EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback);
+        using var saved = PipeReader.Create(new ReadOnlySequence<byte>(bytes)).AsStream();
+        using var transcoded = Encoding.CreateTranscodingStream(saved, strict, Encoding.UTF8);
+        using var text = new MemoryStream(bytes.Length);
+        transcoded.CopyTo(text);
+        return text.GetBuffer().AsMemory(0, (int)text.Length);
+    }
+
+    private static int FirstInvalidLine(ReadOnlySpan<byte> text)
+    {
+        var number = 1;
+        foreach (var line in text.Split((byte)'\n'))
+        {
+            if (!Utf8.IsValid(text[line]))
+            {
+                break;
+            }
+
+            number++;
+        }
+
+        return number;
     }
 }

@@ -1,0 +1,91 @@
+using System.Text.Json;
+
+namespace NomadNodes.Model;
+
+/// <summary>Parses the JSON values of a text that a user has written, and describes its syntax errors.</summary>
+/// <remarks>An error has only the position, because the parser's message quotes content that can be secret.</remarks>
+internal static class JsonRoots
+{
+    // A comment between two values is a token of its own, because a byte order mark can follow it.
+    private static JsonReaderOptions Options => new() { CommentHandling = JsonCommentHandling.Allow, AllowTrailingCommas = true };
+
+    /// <param name="text">The text in UTF-8. The roots refer to it.</param>
+    /// <param name="allowsSeveral">Whether several values can follow each other.</param>
+    /// <param name="errors">Receives the syntax error.</param>
+    /// <param name="source">The name of the document in error messages.</param>
+    /// <returns>At least one root, or null after an error.</returns>
+    public static List<JsonElement>? Parse(ReadOnlyMemory<byte> text, bool allowsSeveral, List<string> errors, string source)
+    {
+        List<JsonElement> roots = [];
+        var start = 0;
+        try
+        {
+            while ((start = DocumentText.SkipBlanks(text.Span, start)) < text.Length)
+            {
+                var reader = new Utf8JsonReader(text.Span[start..], Options);
+                reader.Read();
+                if (reader.TokenType is not JsonTokenType.Comment)
+                {
+                    if (roots.Count > 0 && !allowsSeveral)
+                    {
+                        throw new JsonException(null, path: null, lineNumber: 0, bytePositionInLine: 0);
+                    }
+
+                    reader.Skip();
+                    // The document is not disposed, because the pool of arrays would then keep an index as large as the text.
+                    roots.Add(JsonDocument.Parse(text.Slice(start, (int)reader.BytesConsumed), CheckedJson.Tolerant).RootElement);
+                }
+
+                start += (int)reader.BytesConsumed;
+            }
+        }
+        catch (JsonException error)
+        {
+            errors.Add($"{source} {Describe(error, text.Span[..start])}");
+            return null;
+        }
+
+        if (roots.Count == 0)
+        {
+            errors.Add($"{source} has only comments.");
+            return null;
+        }
+
+        return roots;
+    }
+
+    /// <summary>Returns the syntax error of the first token after any comments, or null if that token is JSON.</summary>
+    public static string? DescribeFirstToken(ReadOnlySpan<byte> text)
+    {
+        var start = 0;
+        try
+        {
+            while ((start = DocumentText.SkipBlanks(text, start)) < text.Length)
+            {
+                var reader = new Utf8JsonReader(text[start..], Options);
+                reader.Read();
+                start = reader.TokenType is JsonTokenType.Comment ? start + (int)reader.BytesConsumed : text.Length;
+            }
+
+            return null;
+        }
+        catch (JsonException error)
+        {
+            return Describe(error, text[..start]);
+        }
+    }
+
+    /// <summary>Returns the message for a syntax error, which follows the name of the document.</summary>
+    /// <param name="error">The parser's exception.</param>
+    /// <param name="before">The text before the part that the parser has read.</param>
+    public static string Describe(Exception error, ReadOnlySpan<byte> before = default)
+    {
+        if (error is not JsonException { LineNumber: { } line, BytePositionInLine: { } at })
+        {
+            return "is not valid JSON.";
+        }
+
+        var indent = line == 0 ? before.Length - (before.LastIndexOf((byte)'\n') + 1) : 0;
+        return $"is not valid JSON (line {before.Count((byte)'\n') + line + 1}, byte {indent + at + 1}).";
+    }
+}
