@@ -36,7 +36,7 @@ internal sealed class SeedJobs(StateDocument seed, JobLimits limits)
         List<Allocation> all = [.. allocs];
         if (IsPresent(root, Job, out var single))
         {
-            AddIfRead(ReadJob(single, Job, errors), jobs);
+            ReadOne(single, Job, jobs, all, errors);
         }
 
         if (IsPresent(root, nameof(StateDocument.Jobs), out var list))
@@ -76,7 +76,8 @@ internal sealed class SeedJobs(StateDocument seed, JobLimits limits)
             ReadEvaluate(element, job, place, errors);
         }
 
-        if (IsPresent(element, nameof(StateDocument.Allocs), out var list) && list.ValueKind == JsonValueKind.Array)
+        if ((IsPresent(element, nameof(StateDocument.Allocs), out var list) || IsPresent(inner, nameof(StateDocument.Allocs), out list))
+            && list.ValueKind == JsonValueKind.Array)
         {
             allocs.AddRange(CheckedJson.ReadList(list, ModelJson.Default.Allocation, $"{place}.{nameof(StateDocument.Allocs)}", errors)
                 .Select(alloc => alloc with { JobID = job.ID, Namespace = job.Namespace }));
@@ -159,14 +160,6 @@ internal sealed class SeedJobs(StateDocument seed, JobLimits limits)
         IsPresent(element, name, out var value) && value.ValueKind == JsonValueKind.String && !value.ValueEquals(""u8)
             ? value.GetString()
             : null;
-
-    private static void AddIfRead(Job? job, List<Job> jobs)
-    {
-        if (job is not null)
-        {
-            jobs.Add(job);
-        }
-    }
 
     private static bool IsPresent(JsonElement element, string name, out JsonElement value)
     {

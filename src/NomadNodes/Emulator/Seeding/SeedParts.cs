@@ -60,7 +60,7 @@ internal static class SeedParts
             if (name.Equals(SeedJobs.Job, StringComparison.OrdinalIgnoreCase))
             {
                 name = nameof(StateDocument.Jobs);
-                value = JsonElement.Parse([(byte)'[', .. Raw(value), (byte)']'], CheckedJson.Tolerant);
+                value = JsonElement.Parse([.. "[{\"Job\":"u8, .. Raw(value), .. "}]"u8], CheckedJson.Tolerant);
             }
 
             if (members.TryAdd(name, [value]))

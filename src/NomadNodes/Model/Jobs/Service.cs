@@ -3,6 +3,7 @@ namespace NomadNodes.Model;
 /// <summary>A service that a group or a task offers.</summary>
 [RequestType("api.Service")]
 [NomadRecord("structs.Service")]
+[ReadElsewhere("CheckRestart")]
 internal sealed partial record Service
 {
     internal const string Consul = "consul";

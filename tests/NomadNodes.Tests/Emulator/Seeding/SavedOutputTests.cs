@@ -81,6 +81,21 @@ public sealed class SavedOutputTests : ServerTest
         Assert.Equal(names.Order(), (await NamesByAgeAsync()).Order());
     }
 
+    [Theory]
+    [InlineData("JOB")]
+    [InlineData("""{"Job": JOB}""")]
+    public async Task InspectedJobs_CauseNoWarning_AloneOrJoined(string form)
+    {
+        var first = form.Replace("JOB", Saved("1.11.3", "cli-job"), StringComparison.Ordinal);
+        var second = first.Replace("\"example\"", "\"other\"", StringComparison.Ordinal);
+
+        var alone = await Server.SendOkAsync("PUT", "/_emulator/state", first);
+        var joined = await Server.SendOkAsync("PUT", "/_emulator/state", first + second);
+
+        Assert.DoesNotContain("Warnings", $"{alone}{joined}", StringComparison.Ordinal);
+        Assert.Equal(["example", "other"], (await Server.SendOkAsync("GET", "/v1/jobs")).EnumerateArray().Select(job => Text(job, "ID")));
+    }
+
     [Fact]
     public async Task DocumentsOfAllKinds_AreOneSeed()
     {
