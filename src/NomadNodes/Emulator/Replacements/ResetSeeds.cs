@@ -36,6 +36,7 @@ internal sealed class ResetSeeds(ServerSettings settings, SeedCatalog seeds)
             return null;
         }
 
+        IdleDrains.Warn(seed, settings, errors);
         seed = KeptToken.Complete(seed, request.BootstrapSecret);
         if (request.Document is not null)
         {

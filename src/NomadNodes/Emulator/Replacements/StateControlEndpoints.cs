@@ -32,7 +32,7 @@ internal static class StateControlEndpoints
     };
 
     private static async Task<ControlResult<IndexResponse>> ImportAsync(
-        ControlBody body, StateStore store, StateReplacer replacer, ClockLag lag, JobLimits limits)
+        ControlBody body, StateStore store, StateReplacer replacer, ClockLag lag, JobLimits limits, ServerSettings settings)
     {
         if (StateDocumentReader.Read(body.Bytes, limits, body.Errors) is not { } document)
         {
@@ -40,6 +40,7 @@ internal static class StateControlEndpoints
         }
 
         ExportedStateSecrets.WarnOfMissing(document, store.Current, body.Errors);
+        IdleDrains.Warn(document, settings, body.Errors);
         var index = await replacer.ImportAsync(document);
         lag.Warn(body.Errors);
         return new IndexResponse(index);

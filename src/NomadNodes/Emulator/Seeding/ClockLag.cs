@@ -16,7 +16,10 @@ internal sealed class ClockLag(StateStore store, SimulatedClock clock)
         var (latest, subject) = (now, "");
         foreach (var node in state.Nodes.Rows.Records())
         {
-            if (node.DrainStrategy is { } drain && drain.StartedAt > latest)
+            // The deadline of a drain without work has no effect.
+            if (node.DrainStrategy is { } drain
+                && drain.StartedAt > latest
+                && !DrainPlanner.IsDone(state.AllocsOnNode(UuidKey.Of(node.ID))))
             {
                 (latest, subject) = (drain.StartedAt, $"drain of the node '{node.Name}'");
             }
