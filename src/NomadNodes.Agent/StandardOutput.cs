@@ -25,6 +25,19 @@ internal static class StandardOutput
     /// Makes standard output and standard error UTF-8, as those of the <c>nomad</c> command are. By default, .NET replaces characters that
     /// the locale or code page lacks.
     /// </summary>
-    /// <remarks>On Windows, this also sets the code page of the console, which the shell shares.</remarks>
-    public static void UseUtf8() => Console.OutputEncoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
+    public static void UseUtf8()
+    {
+        var utf8 = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
+        // A console of Windows accepts UTF-16. Each other encoding would change its code page, which the shell shares.
+        Console.OutputEncoding = OperatingSystem.IsWindows() ? Encoding.Unicode : utf8;
+        if (Console.IsOutputRedirected)
+        {
+            Console.SetOut(new StreamWriter(Console.OpenStandardOutput(), utf8) { AutoFlush = true });
+        }
+
+        if (Console.IsErrorRedirected)
+        {
+            Console.SetError(new StreamWriter(Console.OpenStandardError(), utf8) { AutoFlush = true });
+        }
+    }
 }
