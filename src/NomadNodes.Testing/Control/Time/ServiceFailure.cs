@@ -13,7 +13,10 @@ internal static class ServiceFailure
     public static async Task<NomadAssertionException> ReportAsync(ServerLink link, Exception failure, CancellationToken stop) =>
         new(await AddRequestsAsync(link, $"The service has failed: {failure.Message}", stop), failure);
 
-    /// <summary>Keeps the type and the token of the cancellation, because a test can expect them.</summary>
+    /// <summary>
+    /// Keeps the token, and whether a task was cancelled, because a test can expect them. A service's own type of cancellation is only the
+    /// inner exception.
+    /// </summary>
     public static async Task<Exception> ReportCancellationAsync(ServerLink link, OperationCanceledException cause, CancellationToken stop)
     {
         var message = await AddRequestsAsync(link, Cancelled + cause.Message, stop);
