@@ -12,7 +12,11 @@ public sealed partial class MisplacedParameterTests : ServerTest
     private const string FromClients = "namespace=default&region=global&pretty&stale&index=1&wait=1s";
 
     // These endpoints accept only the region of what clients add.
-    private static readonly string[] Strict = ["GET /history/check/", "GET /requests", "DELETE /requests", "POST /requests"];
+    private static readonly string[] Strict =
+    [
+        "GET /history/check/", "GET /requests", "DELETE /requests", "POST /requests", "GET /warnings/check", "GET /explanation",
+        "GET /sweep/crash",
+    ];
 
     /// <summary>Gets each control endpoint of the API document, as in "PUT /node/{id}/reboot".</summary>
     public static TheoryData<string> Endpoints =>
@@ -69,6 +73,12 @@ public sealed partial class MisplacedParameterTests : ServerTest
     [InlineData("GET /requests/check", "count=0", HttpStatusCode.OK)]
     [InlineData("GET /requests/check", "count=1", HttpStatusCode.ExpectationFailed)]
     [InlineData("GET /requests/check", "namespace=reports", HttpStatusCode.BadRequest)]
+    [InlineData("GET /warnings/check", "", HttpStatusCode.OK)]
+    [InlineData("GET /warnings/check", "namespace=team", HttpStatusCode.BadRequest)]
+    [InlineData("GET /explanation", "about=web", HttpStatusCode.OK)]
+    [InlineData("GET /explanation", "about=web&namespace=team", HttpStatusCode.BadRequest)]
+    [InlineData("GET /sweep/crash", "timeout=0s", HttpStatusCode.OK)]
+    [InlineData("GET /sweep/crash", "timeout=0s&wait=5m", HttpStatusCode.BadRequest)]
     [InlineData("GET /history/check/drained-without-force", "", HttpStatusCode.ExpectationFailed)]
     [InlineData("POST /requests/interrupt", "", HttpStatusCode.OK)]
     [InlineData("DELETE /requests", "", HttpStatusCode.OK)]

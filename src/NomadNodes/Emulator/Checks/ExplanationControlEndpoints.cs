@@ -12,7 +12,7 @@ namespace NomadNodes.Emulator.Checks;
 internal static class ExplanationControlEndpoints
 {
     public static void MapExplanation(this RouteGroupBuilder control) =>
-        control.MapGet("/explanation", Show).Describe(() => ExplanationDocs.Show);
+        control.MapGet("/explanation", Show).SelectsByQuery().Describe(() => ExplanationDocs.Show);
 
     private static ControlResult<Explanation> Show(HttpRequest request, Explainer explainer, ServerSweep sweep)
     {

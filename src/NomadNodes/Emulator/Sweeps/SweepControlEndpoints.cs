@@ -22,7 +22,7 @@ internal static class SweepControlEndpoints
         var sweep = control.MapGroup("/sweep");
         sweep.MapGet("", Show).Describe(() => SweepDocs.Show);
         sweep.MapPut("", Plan).Describe(() => SweepDocs.Plan);
-        sweep.MapGet("/crash", WaitForCrashAsync).Describe(() => SweepDocs.WaitForCrash);
+        sweep.MapGet("/crash", WaitForCrashAsync).SelectsByQuery().Describe(() => SweepDocs.WaitForCrash);
         sweep.MapPost("/crash", DropRequestsAsync).Describe(() => SweepDocs.DropRequests);
         sweep.MapDelete("/crash", EndCrash).Describe(() => SweepDocs.EndCrash);
     }
