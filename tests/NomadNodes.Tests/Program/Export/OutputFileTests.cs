@@ -1,5 +1,8 @@
+using System.IO.Pipes;
 using System.Runtime.Versioning;
+using Microsoft.Win32.SafeHandles;
 using NomadNodes.Cli.Export;
+using NomadNodes.Storage;
 using NomadNodes.Tests.Storage;
 using NomadNodes.Tests.Support;
 
@@ -7,6 +10,9 @@ namespace NomadNodes.Tests.Program.Export;
 
 public sealed class OutputFileTests : IDisposable
 {
+    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+    private const UnixFileMode Shared = Private | UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead;
+
     private readonly StorageDirectory _folder = new();
 
     private string Seed => Path.Combine(_folder.Path, "seed.json");
@@ -28,9 +34,8 @@ public sealed class OutputFileTests : IDisposable
 
     [SystemFact(Needs.FileModes, Needs.SymbolicLinks)]
     [UnsupportedOSPlatform("windows")]
-    public async Task EarlierFile_KeepsItsModeAndItsLink()
+    public async Task EarlierFile_BecomesPrivate_AndKeepsItsLink()
     {
-        const UnixFileMode Shared = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
         await File.WriteAllTextAsync(Seed, "earlier");
         File.SetUnixFileMode(Seed, Shared);
         var link = File.CreateSymbolicLink(Path.Combine(_folder.Path, "link.json"), "seed.json");
@@ -38,7 +43,38 @@ public sealed class OutputFileTests : IDisposable
         await OutputFile.WriteAsync(link.FullName, writer => writer.WriteAsync("later"));
 
         Assert.Equal("later", await File.ReadAllTextAsync(Seed));
-        Assert.Equal(Shared, File.GetUnixFileMode(Seed));
+        Assert.Equal(Private, File.GetUnixFileMode(Seed));
+    }
+
+    [SystemFact(Needs.FileModes)]
+    [UnsupportedOSPlatform("windows")]
+    public async Task EmptyFile_IsPrivate_BeforeItGetsTheSeed()
+    {
+        await File.WriteAllTextAsync(Seed, "");
+        File.SetUnixFileMode(Seed, Shared);
+
+        await OutputFile.WriteAsync(Seed, writer => writer.WriteAsync(File.GetUnixFileMode(Seed).ToString()));
+
+        Assert.Equal(Private.ToString(), await File.ReadAllTextAsync(Seed));
+    }
+
+    // Only the question is tested, because a mistake in a whole export by root would change the mode of the device.
+    [SystemFact(Needs.FileModes)]
+    public void Device_IsNotRegular()
+    {
+        using var device = OwnerOnly.OpenSecret("/dev/null", FileMode.Open, FileShare.ReadWrite);
+
+        Assert.False(OutputFile.IsRegular(device));
+    }
+
+    [Fact]
+    public void Pipe_IsNotRegular()
+    {
+        using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
+        using var handle = new SafeFileHandle(pipe.SafePipeHandle.DangerousGetHandle(), ownsHandle: false);
+        using var file = new FileStream(handle, FileAccess.Write, bufferSize: 0);
+
+        Assert.False(OutputFile.IsRegular(file));
     }
 
     [SystemFact(Needs.FileModes)]
@@ -47,7 +83,7 @@ public sealed class OutputFileTests : IDisposable
     {
         await OutputFile.WriteAsync(Seed, writer => writer.WriteAsync("{}"));
 
-        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Seed));
+        Assert.Equal(Private, File.GetUnixFileMode(Seed));
     }
 
     [Theory]
