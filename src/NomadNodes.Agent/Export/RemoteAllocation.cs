@@ -50,6 +50,13 @@ internal sealed class RemoteAllocation(JsonObject stub)
             own["DeploymentStatus"] = new JsonObject { ["Healthy"] = healthy.DeepClone() };
         }
 
+        // An allocation repeats the networks of its job. The arguments for CNI are free text, and a copy needs them only in the job.
+        var resources = own["AllocatedResources"];
+        foreach (var network in resources.Items("Tasks").Append(resources?["Shared"]).SelectMany(owner => owner.Items("Networks")))
+        {
+            (network as JsonObject)?.Remove(nameof(NetworkResource.CNI));
+        }
+
         // The time of the failure decides whether an attempt is left. The task states stay out, because their events can have secrets.
         if (HasFailed && whole.Items("TaskStates").Select(task => task.Time("FinishedAt")).DefaultIfEmpty().Max() is { IsZero: false } end)
         {

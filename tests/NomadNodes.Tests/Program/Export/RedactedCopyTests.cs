@@ -10,17 +10,18 @@ public sealed class RedactedCopyTests : IAsyncLifetime
 {
     private const string Cluster = """
         {"NodePools": [{"Name": "gpu", "Meta": {"api_token": "hush", "owner": "ml"}}],
-         "Namespaces": [{"Name": "shop", "Meta": {"password": "hush"}}],
+         "Namespaces": [{"Name": "shop", "Description": "See https://me:hush@nomad.example", "Meta": {"password": "hush"}}],
          "Fill": true,
          "Nodes": [
            {"Name": "a", "Status": "ready", "Meta": {"rack": "r1", "zone_key": "east", "db_password": "hush", "proxy": "http://me:hush@a"}},
-           {"Name": "b", "Status": "ready", "Meta": {"zone_key": "east"}},
+           {"Name": "b", "Status": "ready", "Meta": {"zone_key": "east", "ipmi_pass": "hush", "db": "Server=db;Pwd=hush"}},
            {"Name": "c", "Status": "ready", "Meta": {"zone_key": "west"}}]}
         """;
 
     private const string Job = """
         {"Job": {"ID": "web", "Constraints": [{"LTarget": "${meta.zone_key}", "Operand": "=", "RTarget": "east"}],
-         "TaskGroups": [{"Name": "g", "Count": 2, "Constraints": [{"Operand": "distinct_hosts"}], "Tasks": [{
+         "TaskGroups": [{"Name": "g", "Count": 2, "Constraints": [{"Operand": "distinct_hosts"}],
+          "Networks": [{"Mode": "host", "CNI": {"Args": {"a": "hush"}}}], "Tasks": [{
            "Name": "t", "Driver": "docker", "Env": {"PASSWORD": "${meta.db_password}"},
            "Config": {"image": "nginx", "command": "run hush", "args": ["--password=hush"], "entrypoint": ["db", "-phush"]},
            "Actions": [{"Name": "dump", "Command": "dump hush", "Args": ["hush"]}],
@@ -68,6 +69,16 @@ public sealed class RedactedCopyTests : IAsyncLifetime
         await LoadAsync(_server, seed);
     }
 
+    [Fact]
+    public async Task Allocations_RepeatNoSecretOfTheirJob()
+    {
+        var (seed, _) = await ExportAsync(_server, "--allocations");
+
+        Assert.Contains("hush", (await _server.SendOkAsync("GET", "/v1/allocations?resources=true")).GetRawText());
+        Assert.Equal(2, JsonElement.Parse(seed).GetProperty("Allocs").GetArrayLength());
+        Assert.DoesNotContain("hush", seed);
+    }
+
     [Theory]
     [InlineData("--keep-values", "hush", "east")]
     [InlineData("--nodes-only", "redacted", "redacted")]
@@ -89,6 +100,33 @@ public sealed class RedactedCopyTests : IAsyncLifetime
 
         Assert.Equal((passes, passes), (original, await RehearseAsync(node)));
         Assert.Equal(["'web' g: 2 running, 0 queued"], await CountsAsync(_server));
+    }
+
+    [Theory]
+    [InlineData("Name == a")]
+    [InlineData("Meta.zone_key == west")]
+    [InlineData("Meta.zone_key == east or ipmi_pass in Meta")]
+    public async Task RehearsalOfTheCopy_HasTheSameReport_AsWithAllValues(string filter)
+    {
+        await _server.SendOkAsync("PUT", "/v1/jobs", """
+            {"Job": {"ID": "report", "Type": "batch",
+             "Constraints": [{"LTarget": "${meta.proxy}", "Operand": "=", "RTarget": "http://me:hush@a"}],
+             "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker",
+               "Config": {"run_for": "20m", "kill_after": "3s", "exit_code": 1, "hostname": "hush"}}]}]}}
+            """);
+        await AdvanceAsync(_server, "1m");
+        var (whole, _) = await ExportAsync(_server, "--allocations", "--keep-values");
+        var (redacted, _) = await ExportAsync(_server, "--allocations");
+
+        Assert.Contains("'report' g: 1 running, 0 queued", await CountsAsync(_server));
+        Assert.Equal(await ReportOfAsync(whole), await ReportOfAsync(redacted));
+
+        async Task<string> ReportOfAsync(string seed)
+        {
+            await using var copy = await ManualCluster.StartAsync("1.11");
+            await LoadAsync(copy, seed);
+            return (await copy.SendOkAsync("POST", "/_emulator/rehearse", $$"""{"Filter": "{{filter}}", "Runs": 2}""")).GetRawText();
+        }
     }
 
     private static string? MetaOfA(string seed, string key) =>

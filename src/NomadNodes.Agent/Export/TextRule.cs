@@ -1,0 +1,51 @@
+using NomadNodes.Http;
+
+namespace NomadNodes.Cli.Export;
+
+/// <summary>Says what a seed keeps of a value. The names of its fields always stay.</summary>
+/// <param name="redact">Returns what remains of a string.</param>
+/// <param name="ruleOfField">Returns the rule for a field of an object. By default, each field is <see cref="Unknown"/>.</param>
+internal sealed class TextRule(Func<string, string> redact, Func<string, TextRule>? ruleOfField = null)
+{
+    /// <summary>Gets the rule for a value without a decision, such as a field of a newer Nomad. It keeps no string.</summary>
+    public static TextRule Unknown { get; } = new(Replace);
+
+    /// <summary>Gets the rule for free text. HCL sends a password without quotes as a number, so it keeps no number either.</summary>
+    public static TextRule Redacted { get; } = new(Replace, _ => Redacted!) { RedactsNumbers = true };
+
+    /// <summary>Gets the rule that keeps only a single number, such as a size. Lists and objects are <see cref="Redacted"/>.</summary>
+    public static TextRule Number { get; } = new(Replace, _ => Redacted) { OfElements = Redacted };
+
+    public static TextRule Kept { get; } = new(text => text);
+
+    /// <summary>Gets the rule for a string that stays, except for the credentials in it.</summary>
+    public static TextRule Searched { get; } = new(EmbeddedSecrets.Redact);
+
+    /// <summary>Gets the rule for metadata. Services act on it, so it loses only what is recognized as a secret.</summary>
+    public static TextRule Metadata { get; } =
+        new(EmbeddedSecrets.Redact, name => EmbeddedSecrets.IsSecretName(name) ? Redacted : Metadata!);
+
+    public bool RedactsNumbers { get; private init; }
+
+    /// <summary>Gets the rule for the elements of a list. By default, it is the rule of the list.</summary>
+    public TextRule OfElements { get => field ?? this; private init; }
+
+    /// <summary>Creates the rule for an object with known fields. Other fields are <see cref="Unknown"/>.</summary>
+    public static TextRule Block(params (TextRule Rule, string[] Names)[] fields)
+    {
+        // Nomad: the letter case of a field's name does not matter.
+        var rules = fields
+            .SelectMany(group => group.Names.Select(name => KeyValuePair.Create(name, group.Rule)))
+            .ToDictionary(StringComparer.OrdinalIgnoreCase);
+        return Map(name => rules.GetValueOrDefault(name, Unknown));
+    }
+
+    /// <summary>Creates the rule for an object whose names the user has chosen.</summary>
+    public static TextRule Map(Func<string, TextRule> ruleOfField) => new(Replace, ruleOfField);
+
+    public string Redact(string text) => redact(text);
+
+    public TextRule Of(string name) => ruleOfField?.Invoke(name) ?? Unknown;
+
+    private static string Replace(string text) => SecretNames.Redacted;
+}
