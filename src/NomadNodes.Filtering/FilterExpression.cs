@@ -32,6 +32,18 @@ public sealed class FilterExpression
         return new FilterPredicate<T>(type, condition, condition.ToBatchCondition(type), compiler.Collections, cancellationToken);
     }
 
+    /// <summary>
+    /// Gets whether the expression compares a value with <c>==</c>, <c>contains</c> or <c>matches</c>, or with one of their other forms. It
+    /// can select the value directly, or as an element of <c>any</c> or <c>all</c>. A test for a key, <c>is empty</c> and <c>is nil</c> do
+    /// not compare the value.
+    /// </summary>
+    /// <param name="path">The names of the fields and the keys of the maps that lead to the value, such as Meta and rack.</param>
+    public bool Compares(params string[] path)
+    {
+        ArgumentNullException.ThrowIfNull(path);
+        return ComparedValues.Include(_tree, path);
+    }
+
     /// <summary>Returns an equivalent expression with normalized spaces, quoted values and no unnecessary parentheses.</summary>
     public override string ToString() => _tree.ToString();
 }

@@ -30,6 +30,9 @@ internal static class ComputedClass
         return SharedText.Of(text[..("v1:".Length + digits)]);
     }
 
+    /// <summary>Gets whether a key of the attributes or of the metadata is part of the class.</summary>
+    internal static bool DependsOn(string key) => !key.StartsWith(UniquePrefix, StringComparison.Ordinal);
+
     private static ulong Resources(NodeResources? resources)
         => resources is null ? Fnv1.Number(0) : Fnv1.Text("NodeResources") ^ Member("Devices", List(resources.Devices));
 
@@ -78,7 +81,7 @@ internal static class ComputedClass
         while (entries.MoveNext())
         {
             var (key, value) = entries.Current;
-            sum ^= key.StartsWith(UniquePrefix, StringComparison.Ordinal) ? 0 : Member(key, hash(value));
+            sum ^= DependsOn(key) ? Member(key, hash(value)) : 0;
         }
 
         return sum;

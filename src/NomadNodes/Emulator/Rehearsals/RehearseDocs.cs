@@ -18,7 +18,7 @@ internal static class RehearseDocs
         ControlDocs.Response("The report.", new Example(
             """{"Nodes": 2, "Finished": true, "Duration": "12.5s", "Jobs": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Before": 3, "Lowest": 2, "After": 3, "TimeBelow": "500ms", "Unplaced": "", "Lost": 0, "Reason": "", "Judged": true, "StaysBelow": false}], "Timeline": [{"After": "0s", "Namespace": "default", "JobID": "web", "TaskGroup": "g", "Running": 3}], "Drains": [], "Passed": true, "Runs": 10, "RunsWithLoss": 0, "Verdict": "The rehearsal passed in 10 runs.", "Note": ""}""",
             typeof(RehearsalReport))),
-        "Filter: selects no node.") with
+        "Filter: selects no node, or reads metadata that an export has redacted.") with
     {
         Details = """
             * `Filter` selects the nodes with a [filter](filter-language.md), as in `GET /v1/nodes`. Alternatively, `Nodes` lists their full

@@ -64,6 +64,11 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
         }
 
         var all = Tables.RecordsOf(state.Nodes).ToArray();
+        if (RedactedMetadata.ErrorOf(Filter!, all) is { } redacted)
+        {
+            return new ApiError(400, $"Filter: {redacted}");
+        }
+
         var matches = new bool[all.Length];
         filter.Match(all, matches, out var failed);
         if (failed is not null)
