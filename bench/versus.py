@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the same work on a real Nomad and on NomadNodes with each form of JSON, in turns, and prints a Markdown table.
+"""Measures the same work on a real Nomad and on NomadNodes, in turns, and prints a Markdown table.
 
 README.md has the method.
 """
@@ -7,7 +7,6 @@ README.md has the method.
 import argparse
 import concurrent.futures
 import contextlib
-import functools
 import json
 import pathlib
 import re
@@ -25,8 +24,6 @@ from node_agents import NodeAgents
 from raw_http import Request, send
 from real_server import RealServer, free_ports, require_real_nomad
 
-# The values of NomadVersion for the two forms of JSON.
-VERSIONS = ("2.0", "2.0-macos")
 EACH_NODE = 'local n = 0; request = function() n = n % #ids + 1; return wrk.format("GET", "/v1/node/" .. ids[n]) end'
 EACH_POOL = """local n = 0; request = function() n = n + 1
   return wrk.format("PUT", "/v1/node/pools", nil, string.format('{"Name": "p%d", "Description": "%d-%d"}', n % 1000, os.time(), n)) end"""
@@ -102,7 +99,7 @@ def running(port: int, start: Callable[[], "subprocess.Popen[bytes]"], path: str
             process.terminate()
 
 
-def register(nomad: RealServer, ports: list[int], nodes: list[dict[str, Any]]) -> None:
+def register(nomad: RealServer, port: int, nodes: list[dict[str, Any]]) -> None:
     def by_rpc(part: list[dict[str, Any]]) -> None:
         with contextlib.closing(NodeAgents(nomad.rpc_port)) as agents:
             for node in part:
@@ -111,10 +108,9 @@ def register(nomad: RealServer, ports: list[int], nodes: list[dict[str, Any]]) -
 
     with concurrent.futures.ThreadPoolExecutor(16) as pool:
         list(pool.map(by_rpc, [nodes[first::16] for first in range(16)]))
-    for port in ports:
-        response = send(port, Request("PUT", "/_emulator/nodes", body=json.dumps([{**node, "Status": "ready"} for node in nodes])))
-        if response.status != 200:
-            raise RuntimeError(response.body)
+    response = send(port, Request("PUT", "/_emulator/nodes", body=json.dumps([{**node, "Status": "ready"} for node in nodes])))
+    if response.status != 200:
+        raise RuntimeError(response.body)
 
 
 def rounded(value: float) -> str:
@@ -122,29 +118,26 @@ def rounded(value: float) -> str:
     return f"{value:.1f}" if round(value, 1) < 100 else f"{float(f'{value:.3g}'):,.0f}"
 
 
-def print_row(work: str, unit: str, real: float, *ours: float) -> None:
-    cells = [work, rounded(real) + unit]
-    for value in ours:
-        cells += [rounded(value) + unit, rounded(value / real if unit == "/s" else real / value)]
-    print(f"| {' | '.join(cells)} |", flush=True)
+def print_row(work: str, unit: str, real: float, ours: float) -> None:
+    ratio = ours / real if unit == "/s" else real / ours
+    print(f"| {work} | {rounded(real)}{unit} | {rounded(ours)}{unit} | {rounded(ratio)} |", flush=True)
 
 
 def measure(program: str, folder: pathlib.Path, node_count: int, seconds: int, rounds: int) -> None:
     nodes = [make_node(number) for number in range(node_count)]
     nomad = RealServer(folder, {"log_level": "error"})
-    ports = free_ports(len(VERSIONS))
+    [our_port] = free_ports(1)
 
-    def start_ours(port: int, version: str) -> "subprocess.Popen[bytes]":
-        command = [program, f"--Http:Port={port}", "--Seed=empty", f"--NomadVersion={version}", f"--Data:Directory={folder / version}"]
+    def start_ours() -> "subprocess.Popen[bytes]":
+        command = [program, f"--Http:Port={our_port}", "--Seed=empty", f"--Data:Directory={folder / 'ours'}"]
         return subprocess.Popen(command, stdout=subprocess.DEVNULL)
 
-    starts: dict[int, Callable[[], subprocess.Popen[bytes]]] = {nomad.port: nomad.start}
-    starts |= {port: functools.partial(start_ours, port, version) for port, version in zip(ports, VERSIONS)}
+    starts: dict[int, Callable[[], subprocess.Popen[bytes]]] = {nomad.port: nomad.start, our_port: start_ours}
     with contextlib.ExitStack() as stack:
         servers = [stack.enter_context(running(port, start, "/v1/nodes")) for port, start in starts.items()]
         print_row("start with a new data directory", " ms", *(server.start_seconds * 1000 for server in servers))
         nomad.wait_until_ready(servers[0].process)
-        register(nomad, ports, nodes)
+        register(nomad, our_port, nodes)
         for label, connections, path, script in LOADS:
             (folder / "load.lua").write_text("ids = {" + ",".join(json.dumps(node["ID"]) for node in nodes) + "}\n" + script)
             options = [f"-c{connections}", f"-d{seconds}s", "-s", str(folder / "load.lua")]
@@ -164,8 +157,7 @@ def main() -> None:
     parser.add_argument("program", help="the published nomadnodes")
     parser.add_argument("--short", action="store_true", help="one small round of each, which only shows that the script works")
     options = parser.parse_args()
-    titles = ["work", f"Nomad {require_real_nomad()}", *(title for one in VERSIONS for title in (f"NomadNodes as `{one}`", "times better"))]
-    print(f"| {' | '.join(titles)} |\n|{'---|' * len(titles)}")
+    print(f"| work | Nomad {require_real_nomad()} | NomadNodes | times better |\n|---|---|---|---|")
     with tempfile.TemporaryDirectory() as folder:
         node_count, seconds, rounds = (100, 1, 1) if options.short else (5000, 3, 3)
         measure(options.program, pathlib.Path(folder), node_count, seconds, rounds)
