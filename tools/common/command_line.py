@@ -11,10 +11,11 @@ from emulator import StartError, new_emulator
 from real_server import find_program, is_at_least, refuse, require_real_nomad
 
 PROGRAM_HELP = "the program nomadnodes, or 'real' for a second real server, which must give no difference"
+EPILOG = "The exit code is always 2 if the tool has compared under half of what is usual for its arguments."
 
 
 def new_parser(description: str | None, program_help: str = PROGRAM_HELP) -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(description=description, epilog=EPILOG, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program", help=program_help)
     return parser
 

@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from clusters import Cluster, EmulatedCluster, RealCluster
+from emulator import MANUAL_CLIENTS, MANUAL_CLOCK, new_emulator
 from player import Player, Trial
 from real_server import new_server
 from states import State, read_rows
@@ -83,11 +84,13 @@ def real_stage(version: str, is_shared: bool) -> Stage:
     return Stage(new_cluster, servers=6, crowd_size=50 if is_shared else 1)
 
 
-def emulated_stage(port: int, version: str, is_shared: bool) -> Stage:
+@contextlib.contextmanager
+def emulated_stage(program: str, port: int, version: str, is_shared: bool) -> Iterator[Stage]:
     @contextlib.contextmanager
     def new_cluster() -> Iterator[Cluster]:
-        with contextlib.closing(EmulatedCluster(port, version)) as cluster:
+        with contextlib.closing(EmulatedCluster(emulator.port, version)) as cluster:
             cluster.api.call("POST", "/_emulator/reset", {})
             yield cluster
 
-    return Stage(new_cluster, servers=1, crowd_size=20 if is_shared else 1)
+    with new_emulator(program, version, MANUAL_CLIENTS | MANUAL_CLOCK, port) as emulator:
+        yield Stage(new_cluster, servers=1, crowd_size=20 if is_shared else 1)

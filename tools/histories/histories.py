@@ -20,16 +20,18 @@ from collections import Counter
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
+from amounts import Amount, conclude
 from command_line import add_seeds, add_shrinking, checked_options, checked_version, new_parser
 from comparison import Comparison, Result
 from crowds import emulated_stage, real_stage
-from emulator import MANUAL_CLIENTS, MANUAL_CLOCK, new_emulator
 from known_differences import (
     DOCUMENTED,
     reschedule_without_room,
     scaling_in_a_crowd,
 )
 from random_histories import Grammar, History
+
+USUAL_STEPS_OF_A_HISTORY = 23
 
 
 def history(text: str) -> History:
@@ -51,7 +53,8 @@ def show(result: Result) -> None:
         print(f"    {name}\n        real: {json.dumps(real)}\n        ours: {json.dumps(ours)}", flush=True)
 
 
-def count_differences(comparison: Comparison, histories: list[History], options: argparse.Namespace) -> int:
+def compare(comparison: Comparison, histories: list[History], options: argparse.Namespace) -> int:
+    """Returns the exit code."""
     results = comparison.play(histories)
     suspects = [result for result in results if result.differs]
     found = comparison.confirm(suspects)
@@ -64,8 +67,10 @@ def count_differences(comparison: Comparison, histories: list[History], options:
     print(f"{causes.total()} ended early at a known step", *(f"{count} {cause}" for cause, count in causes.most_common()), sep="\n    ")
     unconfirmed = [options.seed + results.index(suspect) for suspect in suspects if suspect not in found]
     print(f"{len(unconfirmed)} ended early at a difference that did not repeat: {unconfirmed}")
-    print(f"{sum(len(result.history.steps) for result in results)} of {sum(len(each.steps) for each in histories)} steps were played")
-    return len(found)
+    print(f"{len(histories)} histories with {sum(len(each.steps) for each in histories)} steps")
+    # A difference can end its history at any step.
+    usual = (len(options.trial.steps) if options.trial else USUAL_STEPS_OF_A_HISTORY) * (len(histories) - len(found))
+    return conclude(Amount("steps", sum(len(result.history.steps) for result in results), usual), len(found))
 
 
 def main() -> int:
@@ -79,11 +84,8 @@ def main() -> int:
     with contextlib.ExitStack() as stack:
         ours = real = real_stage(version, is_shared)
         if options.program != "real":
-            emulator = stack.enter_context(new_emulator(options.program, version, MANUAL_CLIENTS | MANUAL_CLOCK, options.port))
-            ours = emulated_stage(emulator.port, version, is_shared)
-        count = count_differences(Comparison(real, ours, avoided), histories, options)
-    print(f"{len(histories)} compared, {count} differ")
-    return 1 if count else 0
+            ours = stack.enter_context(emulated_stage(options.program, options.port, version, is_shared))
+        return compare(Comparison(real, ours, avoided), histories, options)
 
 
 if __name__ == "__main__":

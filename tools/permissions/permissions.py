@@ -16,6 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
+from amounts import Amount, conclude
 from command_line import add_selection, checked_options, checked_version, new_parser, print_matches
 from expected_outcomes import RULES, OutcomeDifference, matching_rule
 from guarded_cluster import GuardedCluster
@@ -24,6 +25,8 @@ from outcomes import Outcomes, outcomes_of
 from read_operations import read_operations
 from secured_servers import new_secured_server
 from write_operations import write_operations
+
+USUAL_REQUESTS = 36036
 
 
 def play(program: str, version: str, operations: list[Operation]) -> list[Outcomes]:
@@ -64,7 +67,8 @@ def main() -> int:
     parser.add_argument("--documented", action="store_true", help="also show the differences that are expected")
     parser.add_argument("--table", action="store_true", help="also show whom Nomad allows each operation")
     options = checked_options(parser)
-    operations = [operation for operation in read_operations() + write_operations() if options.only.search(str(operation))]
+    every_operation = read_operations() + write_operations()
+    operations = [operation for operation in every_operation if options.only.search(str(operation))]
     if not operations:
         parser.error("--only matches no operation")
     version = checked_version(oldest="1.11", program=options.program)
@@ -78,8 +82,8 @@ def main() -> int:
         counts += compare(operation, real_outcomes, our_outcomes, options)
     print_matches((rule.__name__ for rule in RULES), counts)
     print(f"{len(operations)} operations, {len(real_tokens)} tokens, {counts['expected']} expected differences")
-    print(f"{counts['same'] + counts['expected'] + counts['differ']} compared, {counts['differ']} differ")
-    return 1 if counts["differ"] else 0
+    usual = USUAL_REQUESTS * len(operations) / len(every_operation)
+    return conclude(Amount("requests", counts["same"] + counts["expected"] + counts["differ"], usual), counts["differ"])
 
 
 if __name__ == "__main__":

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 
 from chance import Json
 from playing import REJECTED, play
@@ -27,15 +27,24 @@ class Difference:
         return REJECTED in (*self.real.values(), *self.ours.values())
 
 
-def find_difference(real: Side, ours: Side, trial: Json, tries: int, repeats: int = REPEATS) -> Difference | None:
-    """A trial differs if our result does in one of its tries, and the real server always repeats its own."""
+class Finding(NamedTuple):
+    compared_values: int
+    difference: Difference | None = None
+
+
+def compare_trial(real: Side, ours: Side, trial: Json, tries: int, repeats: int = REPEATS) -> Finding:
+    """A trial differs if our result does in one of its tries. It compares nothing unless the real server then always repeats its own."""
     expected = play(real, trial)
     for _ in range(tries):
         result = play(ours, trial)
         if result != expected:
             is_certain = all(play(real, trial) == expected for _ in range(repeats))
-            return Difference(trial, expected, result) if is_certain else None
-    return None
+            return Finding(count_values(expected), Difference(trial, expected, result)) if is_certain else Finding(0)
+    return Finding(count_values(expected))
+
+
+def count_values(observed: Any) -> int:
+    return sum(map(count_values, observed.values())) if isinstance(observed, dict) else 1
 
 
 def shrink(real: Side, ours: Side, difference: Difference) -> Difference:
@@ -44,12 +53,12 @@ def shrink(real: Side, ours: Side, difference: Difference) -> Difference:
     while smallest != earlier:
         earlier, index = smallest, 0
         while index < len(candidates := list(smaller(smallest))):
-            found = find_difference(real, ours, candidates[index], tries=1 if is_steady else 4, repeats=2)
+            found = compare_trial(real, ours, candidates[index], tries=1 if is_steady else 4, repeats=2).difference
             if found and found.has_rejection() == difference.has_rejection():
                 smallest = found.trial
             else:
                 index += 1
-    return find_difference(real, ours, smallest, tries=REPEATS) or difference
+    return compare_trial(real, ours, smallest, tries=REPEATS).difference or difference
 
 
 def smaller(value: Any, name: str = "") -> Iterator[Any]:

@@ -13,12 +13,16 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
+from amounts import Amount, conclude
 from chance import Json
 from command_line import add_seeds, add_shrinking, checked_options, checked_version, new_parser
-from differences import REPEATS, find_difference, shrink
+from differences import REPEATS, compare_trial, shrink
 from sequels import predictable, random_sequel
 from sides import Side, emulated_side, real_side
 from trials import job_of, random_trial
+
+USUAL_VALUES_OF_A_TRIAL = 5.4
+USUAL_VALUES_OF_A_SEQUEL = 12
 
 
 def read_options() -> argparse.Namespace:
@@ -34,11 +38,13 @@ def show(parts: Json) -> None:
         print(f"    {name}: {json.dumps(value)}", flush=True)
 
 
-def count_differences(real: Side, ours: Side, options: argparse.Namespace) -> int:
-    count = 0
+def compare(real: Side, ours: Side, options: argparse.Namespace) -> int:
+    """Returns the exit code."""
+    count = values = 0
     for seed in range(options.seed, options.seed + options.count):
         trial = random_sequel(seed) if options.sequels else random_trial(seed)
-        difference = find_difference(real, ours, trial, tries=REPEATS if options.count == 1 else 1)
+        compared_values, difference = compare_trial(real, ours, trial, tries=REPEATS if options.count == 1 else 1)
+        values += compared_values
         if difference is None:
             continue
         count += 1
@@ -48,7 +54,9 @@ def count_differences(real: Side, ours: Side, options: argparse.Namespace) -> in
             job = predictable(difference.trial["job"], "example") if options.sequels else job_of(difference.trial, "example")
             show(difference.trial | {"job": job})
         show({"real": difference.real, "ours": difference.ours})
-    return count
+    # A trial that differs can have a single value, such as the rejection of its job.
+    usual = (USUAL_VALUES_OF_A_SEQUEL if options.sequels else USUAL_VALUES_OF_A_TRIAL) * (options.count - count)
+    return conclude(Amount("values", values, usual), count)
 
 
 def main() -> int:
@@ -56,9 +64,7 @@ def main() -> int:
     version = checked_version(oldest="1.9", program=options.program)
     our_side = real_side(version) if options.program == "real" else emulated_side(options.program, options.port, version)
     with real_side(version) as real, our_side as ours:
-        count = count_differences(real, ours, options)
-    print(f"{options.count} compared, {count} differ")
-    return 1 if count else 0
+        return compare(real, ours, options)
 
 
 if __name__ == "__main__":

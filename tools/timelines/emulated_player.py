@@ -13,6 +13,8 @@ from timeline_player import TimelinePlayer
 SIMULATION = {
     "Seed": "1",
     "UseJobTimes": "true",
+    # The players purge nodes to skip IDs, and these nodes must stay away.
+    "RejoinAfterPurge": "false",
     "BatchDuration": "1000h",
     "DrainDelay": "10ms",
     "StartDelay": f"{START_DELAY}s",

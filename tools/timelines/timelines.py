@@ -40,6 +40,7 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
+from amounts import Amount, conclude
 from command_line import add_seeds, checked_options, checked_version, new_parser, print_matches
 from descriptions import lines_of
 from emulated_player import emulated_players
@@ -50,6 +51,7 @@ from verdicts import Judge, Verdict
 
 EMULATED_CLUSTERS = 4
 TIMELINES_AT_ONCE = 100
+USUAL_STEPS_OF_A_TIMELINE = 10
 
 
 def read_options() -> argparse.Namespace:
@@ -95,7 +97,9 @@ def main() -> int:
     version = checked_version(oldest="1.11", program=options.program)
     kinds: Counter[str] = Counter()
     matches: Counter[str] = Counter()
+    steps = 0
     for verdict in verdicts_of(options, version):
+        steps += verdict.compared_steps
         kinds[verdict.kind] += 1
         matches.update(verdict.rules)
         show(verdict, options.verbose)
@@ -103,11 +107,10 @@ def main() -> int:
     is_too_busy = kinds["unsettled"] > max(2, kinds.total() / 4)
     if is_too_busy:
         print("This machine is too busy for a verdict. Pass a lower --count, or a higher --slow.")
-    print(f"{kinds['same']} agree, {kinds['known']} known, {kinds['unsettled']} unsettled")
-    print(f"{kinds.total()} compared, {kinds['differs']} differ")
-    if kinds["differs"]:
-        return 1
-    return CANNOT_COMPARE if is_too_busy else 0
+    print(f"{kinds.total()} timelines: {kinds['same']} agree, {kinds['known']} known, {kinds['unsettled']} unsettled")
+    # A difference can end its timeline at any step.
+    usual = USUAL_STEPS_OF_A_TIMELINE * (options.count - kinds["differs"])
+    return conclude(Amount("steps", steps, usual), kinds["differs"]) or (CANNOT_COMPARE if is_too_busy else 0)
 
 
 if __name__ == "__main__":

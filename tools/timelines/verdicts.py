@@ -29,6 +29,13 @@ class Verdict(NamedTuple):
     difference: Difference | None = None
     rules: tuple[str, ...] = ()
 
+    @property
+    def compared_steps(self) -> int:
+        """A timeline ends with the step of its difference. An unsettled step has no result, and neither has a play that failed."""
+        if self.kind == "unsettled":
+            return len(self.difference.past) if self.difference else 0
+        return len(self.timeline.steps)
+
 
 class PlayerPool:
     def __init__(self, players: list[EmulatedPlayer]) -> None:

@@ -18,6 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
+from amounts import Amount, conclude
 from cases import Case, all_cases
 from command_line import add_selection, checked_options, checked_version, new_parser, print_matches
 from expected_findings import EXPECTED, reason_for
@@ -26,6 +27,7 @@ from http_api import DROPPED
 from secured_servers import new_secured_server
 
 FAILING_KINDS = ("lax", "strict", "status")
+USUAL_CASES = 6465
 
 
 def play(program: str, version: str, cases: list[Case]) -> list[Findings]:
@@ -58,7 +60,8 @@ def main() -> int:
     add_selection(parser, of="cases")
     parser.add_argument("--documented", action="store_true", help="also show the differences that are expected")
     options = checked_options(parser)
-    cases = [case for case in all_cases() if options.only.search(case.name)]
+    every_case = list(all_cases())
+    cases = [case for case in every_case if options.only.search(case.name)]
     if not cases:
         parser.error("--only matches no case")
     version = checked_version(oldest="1.11", program=options.program)
@@ -70,9 +73,8 @@ def main() -> int:
     print_matches((reason for _, reason in EXPECTED), counts)
     kinds = ", ".join(f"{counts[kind]} {kind}" for kind in (*FAILING_KINDS, "message", "warning", "expected"))
     print(f"Nomad accepted {counts['accepted']}, rejected {counts['rejected']} and dropped {counts['skipped']}. Differences: {kinds}")
-    count = sum(counts[kind] for kind in FAILING_KINDS)
-    print(f"{len(cases) - counts['skipped']} compared, {count} differ")
-    return 1 if count else 0
+    amount = Amount("cases", len(cases) - counts["skipped"], usual=USUAL_CASES * len(cases) / len(every_case))
+    return conclude(amount, sum(counts[kind] for kind in FAILING_KINDS))
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@ from watched_reads import ALL_EVENTS
 
 WRITES = {writes.__name__: writes for writes in (objects, nodes, failures, versions, lives, batches)}
 CHAPTERS = ["pages", *WRITES]
+USUAL_CELLS = {"pages": 10685, "objects": 15675, "nodes": 8351, "failures": 6132, "versions": 9019, "lives": 7112, "batches": 7099}
 ATTEMPTS = 3
 
 

@@ -18,8 +18,9 @@ from concurrent.futures import ProcessPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
 
+from amounts import Amount, conclude
 from cells import Cell
-from chapters import CHAPTERS, play_chapter
+from chapters import CHAPTERS, USUAL_CELLS, play_chapter
 from command_line import add_selection, checked_options, checked_version, new_parser
 from known_kinds import Known
 
@@ -77,8 +78,8 @@ def main() -> int:
             print(f"known {kinds[kind]} times: {kind.value}")
     print(", ".join(f"{count} {table}" for table, count in Counter(cell.table for cell in cells).items()))
     count = sum(not expected.issuperset(cell.differences) for cell in cells)
-    print(f"{len(cells)} compared, {count} differ")
-    return 1 if count else 0
+    usual = sum(USUAL_CELLS[chapter] for chapter in filter(options.only.search, CHAPTERS))
+    return conclude(Amount("cells", len(cells), usual), count)
 
 
 if __name__ == "__main__":
