@@ -20,25 +20,27 @@ internal static class Reboots
         using var server = await ServerProcess.StartAsync(folder, "--Seed=empty", "--Clock:Mode=manual", "--Simulation:Seed=1");
         while (true)
         {
-            yield return [.. await CompareSizesAsync(server, nodes, "5s"), .. await CompareSizesAsync(server, nodes, "5m")];
+            var shortReboot = await CompareSizesAsync(server, nodes, goesDown: false);
+            yield return [.. shortReboot, .. await CompareSizesAsync(server, nodes, goesDown: true)];
         }
     }
 
-    private static async Task<double[]> CompareSizesAsync(ServerProcess server, int nodes, string joinAfter)
+    private static async Task<double[]> CompareSizesAsync(ServerProcess server, int nodes, bool goesDown)
     {
         // One small reboot is too short for the resolution of CPU time.
         const int Repetitions = 5;
         var small = 0.0;
         for (var i = 0; i < Repetitions; i++)
         {
-            small += await MeasureAsync(server, nodes, joinAfter) / Repetitions;
+            small += await MeasureAsync(server, nodes, goesDown) / Repetitions;
         }
 
-        return [small, await MeasureAsync(server, nodes * 10, joinAfter) / small];
+        return [small, await MeasureAsync(server, nodes * 10, goesDown) / small];
     }
 
-    private static async Task<double> MeasureAsync(ServerProcess server, int nodes, string joinAfter)
+    private static async Task<double> MeasureAsync(ServerProcess server, int nodes, bool goesDown)
     {
+        var joinAfter = goesDown ? "5m" : "5s";
         await server.ResetAsync();
         await server.GenerateNodesAsync(nodes);
         await server.PutAsync("/v1/jobs", """
@@ -50,12 +52,16 @@ internal static class Reboots
         {
             foreach (var id in ids.Take(nodes / 10))
             {
-                await server.PutAsync($"/_emulator/node/{id}/reboot", $$"""{"JoinAfter": "{{joinAfter}}"}""");
+                await server.PutAsync($"/_emulator/node/{id}/reboot", $$"""{"JoinAfter": "{{joinAfter}}", "ByService": false}""");
             }
 
             await server.AdvanceClockAsync("10m");
         });
-        var running = (int)(await server.GetAsync("/v1/job/logs/summary"))["Summary"]!["g"]!["Running"]!;
-        return running == nodes ? time : throw new InvalidOperationException($"Only {running} of {nodes} allocations run.");
+        var summary = (await server.GetAsync("/v1/job/logs/summary"))["Summary"]!["g"]!;
+        // A node that was down gets a new allocation, and reports its old one as complete.
+        var (running, complete) = ((int)summary["Running"]!, (int)summary["Complete"]!);
+        return running == nodes && complete == (goesDown ? nodes / 10 : 0)
+            ? time
+            : throw new InvalidOperationException($"{running} of {nodes} allocations run, and {complete} are complete.");
     }
 }
