@@ -33,6 +33,7 @@ internal enum Bug
 internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string, Task> terminate, Bug bug)
 {
     public static readonly TimeSpan BootTime = TimeSpan.FromSeconds(90);
+    public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(20);
 
     public async Task RunAsync()
     {
@@ -157,7 +158,7 @@ internal sealed class Replacer(HttpClient nomad, TimeProvider time, Func<string,
     {
         while (!await condition())
         {
-            await Task.Delay(TimeSpan.FromSeconds(20), time);
+            await Task.Delay(PollInterval, time);
         }
     }
 }
