@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Packs the npm package, installs the archive outside the checkout, and runs its tests with three versions of Node.js.
+# Packs the npm package, installs the archive outside the checkout, and runs its tests with four versions of Node.js.
 # It gets these with micromamba or conda. Usage: build/npm-check.sh PROGRAM [TEST FILE]...
 set -euo pipefail
 [ -x "${1:-}" ] || { echo "Usage: build/npm-check.sh PROGRAM [TEST FILE]..." >&2; exit 2; }
@@ -22,6 +22,9 @@ npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=er
 [ $# -gt 0 ] || set -- *.test.mjs
 # These files take most of the time, and depend least on the version of Node.js.
 mapfile -t quick < <(printf '%s\n' "$@" | grep -vE '^(busy-pool|guide|sweep|limits|methods|runners|server)\.')
+# These files follow the manual with Vitest, which needs Node.js 22.
+mapfile -t guides < <(printf '%s\n' "$@" | grep -E '^(busy-pool|guide)\.')
+mapfile -t others < <(printf '%s\n' "$@" | grep -vE '^(busy-pool|guide)\.')
 
 # check_node VERSION FILE...
 check_node() (
@@ -33,6 +36,7 @@ check_node() (
 )
 
 # The manual names the first version as the oldest one. Keep the last one at the newest major version.
-check_node 20.18.1 "$@"
+[ ${#others[@]} -eq 0 ] || check_node 20.18.1 "${others[@]}"
+[ ${#guides[@]} -eq 0 ] || check_node 22 "${guides[@]}"
 [ ${#quick[@]} -eq 0 ] || check_node 24 "${quick[@]}"
 check_node 26 "$@"
