@@ -78,6 +78,9 @@ keep() {
     cp -r "$1" "$out/$2"
 }
 
+# The JavaScript guide is followed with the oldest Node.js that Vitest supports, and with its own npm.
+install_tools node-22 nodejs=22
+
 # The new user keeps this machine's package sources, and reads the packages in its cache, except for earlier builds of ours.
 mkdir -p "$scratch/home/.nuget" "$scratch/cache"
 cp -rL "$HOME/.nuget/NuGet" "$scratch/home/.nuget"
@@ -138,6 +141,7 @@ cd ~
 rm -r drain
 run docs/javascript.md Install
 node -e 'require("nomadnodes").bubble((nomad) => nomad.addNodes("a"))' >"$log" 2>&1 || fail "the npm package does not work"
+npx --no-install vitest run --passWithNoTests >"$log" 2>&1 || fail "Vitest does not start"
 
 # GuideTests follows these two guides from their first test on.
 for page in docs/first-test.md docs/test-an-autoscaler.md; do
