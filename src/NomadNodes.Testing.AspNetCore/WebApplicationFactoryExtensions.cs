@@ -4,7 +4,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace NomadNodes.Testing;
 
-/// <summary>Extends <see cref="WebApplicationFactory{TEntryPoint}"/> for services that use Nomad.</summary>
+/// <summary>
+/// Extends <see cref="WebApplicationFactory{TEntryPoint}"/> for services that use Nomad. They can be web applications or worker services.
+/// </summary>
 public static class WebApplicationFactoryExtensions
 {
     /// <summary>
@@ -36,9 +38,8 @@ public static class WebApplicationFactoryExtensions
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
     /// <param name="useClock">
-    /// Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider. The <see cref="HttpClient.Timeout"/> of
-    /// a client from <see cref="IHttpClientFactory"/> then also follows that clock, for each blocking query that can outlast it: the
-    /// timeout is shorter than <c>wait</c> + <c>wait</c>/16. For all other requests, it measures only real time.
+    /// Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider, and the timeouts of its blocking queries
+    /// follow that clock, as with <see cref="ServiceCollectionExtensions.AddNomadClock"/>.
     /// </param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
     public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
@@ -47,9 +48,16 @@ public static class WebApplicationFactoryExtensions
     {
         ArgumentNullException.ThrowIfNull(factory);
         ArgumentNullException.ThrowIfNull(nomad);
-        var time = useClock ? nomad.Clock.Provider : nomad.TimeProvider;
+        if (useClock)
+        {
+            // The clock is shared from this call on, although the host is built later.
+            _ = nomad.Clock.Provider;
+        }
+
         return factory.WithWebHostBuilder(builder =>
         {
+            builder.ConfigureServices(EmptyApplication.AddTo);
+
             // The service's entry point and its workers inherit this execution context.
             if (nomad.RefuseInheritedAddress())
             {
@@ -66,14 +74,13 @@ public static class WebApplicationFactoryExtensions
                 builder.UseSetting("NOMAD_TOKEN", token);
             }
 
-            if (time is not null)
+            if (useClock)
+            {
+                builder.ConfigureTestServices(services => services.AddNomadClock(nomad));
+            }
+            else if (nomad.TimeProvider is { } time)
             {
                 builder.ConfigureTestServices(services => services.AddSingleton(time));
-            }
-
-            if (useClock && time is not null)
-            {
-                builder.ConfigureTestServices(services => ClockedClientFactory.AddTo(services, nomad.Address, time));
             }
         });
     }

@@ -46,7 +46,8 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
     }
 
     /// <summary>Creates an HTTP client with separate connections. It ignores the proxy settings of the environment.</summary>
-    public HttpClient CreateClient()
+    /// <param name="getClock">Returns the clock that the timeout of a blocking query follows. Without one, it measures real time.</param>
+    public HttpClient CreateClient(Func<TimeProvider?>? getClock = null)
     {
         var handler = new SocketsHttpHandler
         {
@@ -59,7 +60,8 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
             handler.ConnectCallback = (context, cancellationToken) => tls.ConnectAsync(context.DnsEndPoint, Address, cancellationToken);
         }
 
-        var client = new HttpClient(handler) { BaseAddress = Address };
+        var timeouts = new WatchTimeoutHandler(handler, Address, getClock ?? (static () => null));
+        var client = timeouts.Client = new HttpClient(timeouts) { BaseAddress = Address };
         if (Cluster is not null)
         {
             client.DefaultRequestHeaders.Add(ClusterHeader, Cluster);

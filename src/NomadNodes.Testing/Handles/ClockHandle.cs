@@ -64,8 +64,22 @@ public sealed class ClockHandle
     /// see, such as a call to a cloud or a database. A hold that stays ends the advance with a timeout that names the calling line.
     /// </summary>
     /// <remarks>
+    /// <para>
     /// The clock expects holds from the first use of <see cref="Provider"/> or of this method on. If the service does not use the provider,
     /// take and dispose one hold before it starts. <see cref="StateHandle.ResetAsync"/> ends all holds.
+    /// </para>
+    /// <para>
+    /// Without a hold, a clock run pauses after each timer and each response. Time in which the service computes, or calls a handle, does
+    /// not count toward that pause. The clock can still advance too early on an overloaded computer, and in these cases:
+    /// </para>
+    /// <list type="bullet">
+    /// <item>The service computes for more than 5 s without an <c>await</c>, or on a separate thread that has not used the clock.</item>
+    /// <item>
+    /// A request takes more than one second during <c>AdvanceAsync</c>, <c>AdvanceUntilAsync</c> or <c>Jobs.RunAsync</c>. The clock's
+    /// <c>Run…</c> methods do wait for such a request.
+    /// </item>
+    /// <item>The network delays a large response, and the server does not run on Linux 5.4 or later.</item>
+    /// </list>
     /// </remarks>
     /// <param name="file">The file of the caller, which the compiler passes.</param>
     /// <param name="line">The line of the caller, which the compiler passes.</param>

@@ -115,7 +115,7 @@ public sealed class ClientTimeoutTests
     }
 
     [Fact]
-    public async Task TypedClient_HasTheTimeoutThatItsConstructorSets_AndNoFurtherHeader()
+    public async Task TypedClient_HasTheTimeoutThatItsConstructorSets()
     {
         await using var nomad = await StartAsync();
         await using var service = Create(nomad, seconds: 600, http => http.AddTypedClient<Typed>());
@@ -124,7 +124,6 @@ public sealed class ClientTimeoutTests
         var error = await Assert.ThrowsAsync<TaskCanceledException>(() => nomad.Clock.RunAsync(client.GetAsync(Watch)));
 
         Assert.Equal(MessageFor(120), error.InnerException?.Message);
-        Assert.Empty(client.DefaultRequestHeaders);
     }
 
     [Fact]

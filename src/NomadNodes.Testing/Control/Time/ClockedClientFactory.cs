@@ -2,7 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http;
 using Microsoft.Extensions.Options;
 
-namespace NomadNodes.Testing;
+namespace NomadNodes.Testing.Control;
 
 /// <summary>
 /// Creates the service's named and typed clients from the framework's handlers and options, and gives each one a
@@ -12,24 +12,35 @@ internal sealed class ClockedClientFactory(
     IHttpMessageHandlerFactory handlers, IOptionsMonitor<HttpClientFactoryOptions> options, Uri address, TimeProvider time)
     : IHttpClientFactory
 {
-    /// <summary>Replaces the framework's factory. A factory that the service or the test has written stays.</summary>
+    /// <summary>
+    /// Replaces the framework's factory, also if <c>AddHttpClient</c> is called later: that method keeps a registered factory. A factory
+    /// that the service or the test has written stays.
+    /// </summary>
     public static void AddTo(IServiceCollection services, Uri address, TimeProvider time)
     {
         var registered = services.LastOrDefault(service => service.ServiceType == typeof(IHttpClientFactory) && !service.IsKeyedService);
-        if (registered is { Lifetime: ServiceLifetime.Singleton, ImplementationFactory: { } create })
+        if (registered is null)
+        {
+            // A service that never calls AddHttpClient gets no factory, as in production.
+            services.AddSingleton(provider => provider.GetService<IHttpMessageHandlerFactory>() is null ? null! : Create(provider));
+        }
+        else if (registered is { Lifetime: ServiceLifetime.Singleton, ImplementationFactory: { } create })
         {
             services.AddSingleton(provider => Replace((IHttpClientFactory)create(provider), provider));
         }
 
         IHttpClientFactory Replace(IHttpClientFactory factory, IServiceProvider provider) =>
             factory is IHttpMessageHandlerFactory handlers && handlers == provider.GetService<IHttpMessageHandlerFactory>()
-                ? ActivatorUtilities.CreateInstance<ClockedClientFactory>(provider, address, time)
+                ? Create(provider)
                 : factory;
+
+        IHttpClientFactory Create(IServiceProvider provider) =>
+            ActivatorUtilities.CreateInstance<ClockedClientFactory>(provider, address, time);
     }
 
     public HttpClient CreateClient(string name)
     {
-        var handler = new WatchTimeoutHandler(handlers.CreateHandler(name), address, time);
+        var handler = new WatchTimeoutHandler(handlers.CreateHandler(name), address, () => time);
         var client = handler.Client = new HttpClient(handler, disposeHandler: false);
         foreach (var configure in options.Get(name).HttpClientActions)
         {

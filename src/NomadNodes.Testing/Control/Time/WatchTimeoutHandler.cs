@@ -2,7 +2,7 @@ using System.Globalization;
 using Microsoft.AspNetCore.WebUtilities;
 using NomadNodes.Model;
 
-namespace NomadNodes.Testing;
+namespace NomadNodes.Testing.Control;
 
 /// <summary>
 /// Ends a blocking query when the <see cref="HttpClient.Timeout"/> of its client has passed on the cluster's clock. Only a query that
@@ -10,8 +10,8 @@ namespace NomadNodes.Testing;
 /// </summary>
 /// <param name="inner">All handlers of the client, because its timeout also covers their retries.</param>
 /// <param name="address">The address of the cluster.</param>
-/// <param name="time">The cluster's clock.</param>
-internal sealed class WatchTimeoutHandler(HttpMessageHandler inner, Uri address, TimeProvider time) : DelegatingHandler(inner)
+/// <param name="getClock">Returns the cluster's clock, or null while the test has not shared it.</param>
+internal sealed class WatchTimeoutHandler(HttpMessageHandler inner, Uri address, Func<TimeProvider?> getClock) : DelegatingHandler(inner)
 {
     // Nomad: a missing or negative wait, and one above 300 s, stands for 300 s. A random time of up to 1/16 is added.
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(300);
@@ -20,13 +20,13 @@ internal sealed class WatchTimeoutHandler(HttpMessageHandler inner, Uri address,
     public HttpClient? Client { get; set; }
 
     protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken) =>
-        FindShortTimeout(request) is { } timeout
-            ? LimitAsync(request, base.SendAsync, timeout, cancellationToken)
+        getClock() is { } clock && FindShortTimeout(request) is { } timeout
+            ? LimitAsync(request, base.SendAsync, timeout, clock, cancellationToken)
             : base.SendAsync(request, cancellationToken);
 
     protected override HttpResponseMessage Send(HttpRequestMessage request, CancellationToken cancellationToken) =>
-        FindShortTimeout(request) is { } timeout
-            ? LimitAsync(request, (_, stop) => Task.FromResult(base.Send(request, stop)), timeout, cancellationToken)
+        getClock() is { } clock && FindShortTimeout(request) is { } timeout
+            ? LimitAsync(request, (_, stop) => Task.FromResult(base.Send(request, stop)), timeout, clock, cancellationToken)
                 .GetAwaiter().GetResult()
             : base.Send(request, cancellationToken);
 
@@ -61,10 +61,11 @@ internal sealed class WatchTimeoutHandler(HttpMessageHandler inner, Uri address,
         HttpRequestMessage request,
         Func<HttpRequestMessage, CancellationToken, Task<HttpResponseMessage>> send,
         TimeSpan timeout,
+        TimeProvider clock,
         CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        using var limit = new CancellationTokenSource(timeout, time);
+        using var limit = new CancellationTokenSource(timeout, clock);
         using var expiry = limit.Token.Register(() =>
         {
             // A handler of the client may have added a shorter wait.
