@@ -153,7 +153,10 @@ done
 
 cd ~
 run docs/aspnet.md "Create the projects"
+worker_section="Test a worker service"
+run docs/aspnet.md "$worker_section"
 python3 "$repository/build/save-guide.py" . "$repository/docs/aspnet.md" >"$log"
+change Watcher/Program.cs docs/aspnet.md "$worker_section" 3
 log_section="See the server's log"
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section"
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section" 2
@@ -161,6 +164,10 @@ run docs/aspnet.md "$log_section" 3
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 printed 'Passed SweepTests\.'
 printed 'Passed EndpointSweepTests\.'
+printed 'Passed WatcherTests\.'
+sed -i 's/wait=1m/wait=5m/' Watcher/Worker.cs
+! dotnet test Drainer.Tests --no-restore --filter WatcherTests >"$log" || fail "a watch that outlasts its timeout passes"
+printed 'HttpClient.Timeout of 100 seconds'
 own_key="If your service has its own key for the address"
 change Drainer/Program.cs docs/aspnet.md "$own_key"
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$own_key" 2

@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Hosting;
 using NomadNodes.Filtering;
 using NomadNodes.Filtering.Description;
 using NomadNodes.Settings;
@@ -20,6 +22,7 @@ public sealed partial class ExampleTests
     [InlineData("docs/add-and-fail-nodes.md")]
     [InlineData("docs/node-pools.md")]
     [InlineData("docs/testing.md", "Host the server with WebApplicationFactory")]
+    [InlineData("docs/testing.md", "Run a host")]
     [InlineData("docs/testing.md", "Use a server that runs elsewhere")]
     [InlineData("src/NomadNodes/README.md")]
     [InlineData("src/NomadNodes.Filtering/README.md")]
@@ -215,6 +218,31 @@ public sealed partial class ExampleTests
         Assert.Contains("nomad-4", await http.GetStringAsync("/v1/nodes"));
         using var reset = await http.PostAsync("/_emulator/reset", null);
         Assert.Equal(HttpStatusCode.OK, reset.StatusCode);
+    }
+
+    [Fact]
+    public async Task ExampleOfAHost_Runs()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+
+        var builder = Host.CreateApplicationBuilder();
+        builder.Configuration.AddInMemoryCollection(nomad.EnvironmentVariables!);
+        // Register your service here.
+        Hosts.NodeWatcher.AddTo(builder.Services, new Uri(builder.Configuration["NOMAD_ADDR"]!), wait: "1m");
+        builder.Services.AddNomadClock(nomad);
+        using var host = builder.Build();
+        try
+        {
+            await host.StartAsync();
+            await nomad.Clock.RunForAsync(host, TimeSpan.FromMinutes(10));
+            await nomad.Warnings.ShouldBeEmptyAsync();
+        }
+        finally
+        {
+            await host.StopAsync();
+        }
+
+        await nomad.Requests.ShouldHaveAsync("WATCH", "/v1/nodes", count: 11);
     }
 
     // Line breaks, indexes, times and IDs.
