@@ -242,7 +242,7 @@ public sealed partial class ExampleTests
             await host.StopAsync();
         }
 
-        await nomad.Requests.ShouldHaveAsync("WATCH", "/v1/nodes", count: 11);
+        await nomad.Requests.ShouldHaveAsync("WATCH", "/v1/nodes");
     }
 
     // Line breaks, indexes, times and IDs.

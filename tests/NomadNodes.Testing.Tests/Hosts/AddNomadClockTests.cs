@@ -113,6 +113,7 @@ public sealed class AddNomadClockTests
         try
         {
             await host.StartAsync();
+            await nomad.Requests.WaitForWatchersAsync("/v1/nodes");
             await nomad.Clock.RunForAsync(host, Span - TimeSpan.FromSeconds(1));
         }
         finally

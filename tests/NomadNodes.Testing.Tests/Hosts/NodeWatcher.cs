@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -12,11 +13,12 @@ internal sealed class NodeWatcher(HttpClient http, string wait) : BackgroundServ
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var index = "0";
+        var index = 0L;
         while (true)
         {
             using var response = await http.GetAsync($"/v1/nodes?index={index}&wait={wait}", stoppingToken);
-            index = response.Headers.GetValues("X-Nomad-Index").Single();
+            // An empty list has the index 0, with which a query does not block.
+            index = Math.Max(1, long.Parse(response.Headers.GetValues("X-Nomad-Index").Single(), CultureInfo.InvariantCulture));
         }
     }
 }

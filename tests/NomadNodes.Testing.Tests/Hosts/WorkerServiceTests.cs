@@ -21,8 +21,10 @@ public sealed class WorkerServiceTests
     {
         await using var nomad = await StartAsync();
         await using var service = new Factory(Watching("1m")).WithNomad(nomad, useClock: true);
+        var host = service.Services.GetRequiredService<IHost>();
+        await nomad.Requests.WaitForWatchersAsync("/v1/nodes");
 
-        await nomad.Clock.RunForAsync(service.Services.GetRequiredService<IHost>(), TimeSpan.FromSeconds(150));
+        await nomad.Clock.RunForAsync(host, TimeSpan.FromSeconds(150));
 
         await nomad.Requests.ShouldHaveAsync("WATCH", "/v1/nodes", count: 3);
         await nomad.Warnings.ShouldBeEmptyAsync();

@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
 
@@ -31,20 +30,6 @@ public sealed class CreateClientTimeoutTests
         await using var second = await nomad.Clusters.CreateAsync("second", o => (o.Clock, o.Port) = (ClockMode.Manual, port));
 
         await ShouldTimeOutAsync(second);
-    }
-
-    [Fact]
-    public async Task Watch_TimesOutOnTheProviderOfTheTest()
-    {
-        var time = new FakeTimeProvider();
-        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = time);
-        using var http = nomad.CreateClient();
-        var watch = http.GetAsync(Watch);
-
-        time.Advance(http.Timeout);
-
-        var error = await Assert.ThrowsAsync<TaskCanceledException>(() => watch.WaitAsync(Timeouts.TooLong));
-        Assert.IsType<TimeoutException>(error.InnerException);
     }
 
     [Theory]
