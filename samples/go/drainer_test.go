@@ -14,8 +14,6 @@ var old = nomadtest.Object{"NodeClass": "old"}
 func newDrainer(nomad *nomadtest.Cluster) *Drainer {
 	drainer := New(Nomad{Address: nomad.Address, Token: nomad.Token}, nomad.TerminateByService)
 	drainer.Sleep = nomad.Sleep
-	// The clock then waits for the drainer after each sleep, although the watcher already waits.
-	nomad.WaitForThreads = true
 	return drainer
 }
 

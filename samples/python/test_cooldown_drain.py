@@ -12,7 +12,6 @@ def test_three_nodes_take_two_cooldowns(nomad):
     nomad.add_nodes("old-1", "old-2", "old-3", NodeClass="old")
     nomad.run_job("web", 2)
     nomad.add_nodes("new-1", NodeClass="new")
-    nomad.wait_for_threads = True
 
     nomad.run(lambda: retire_with_cooldown(Nomad(sleep=nomad.sleep), "old", nomad.terminate_by_service, sleep=nomad.sleep))
 

@@ -8,7 +8,7 @@ namespace NomadNodes.Tests.Fixtures;
 public sealed class JavaScriptFixtureTests
 {
     [ToolsFact("node")]
-    public async Task SecondRead_KeepsTheClock_WithWaitForThreads()
+    public async Task SecondRead_KeepsTheClock()
     {
         var (code, output) = await RunAsync("threads.mjs");
 

@@ -10,10 +10,11 @@ namespace NomadNodes.Emulator.Scripts;
 internal sealed class ScriptTime(
     ClockDriver driver, WaitDetector service, ClockStepper stepper, Sleepers sleepers, LoopWarnings loops, ClusterLifetime lifetime)
 {
-    private static readonly StepRequest UsualLook = new() { Timeout = "0s" };
+    // The wait for threads ends after a second without requests. This clock runs, so a loop with `sleep 1` would never be that silent.
+    private static readonly StepRequest UsualLook = new() { Timeout = "0s", WaitForThreads = false };
 
     // A script that only sleeps, or waits for one response, seldom has another part that is at work.
-    private static readonly StepRequest QuickLook = new() { Timeout = "0s", Pause = "3ms" };
+    private static readonly StepRequest QuickLook = new() { Timeout = "0s", Pause = "3ms", WaitForThreads = false };
 
     public TimeSpan Elapsed => driver.Clock.Elapsed;
 

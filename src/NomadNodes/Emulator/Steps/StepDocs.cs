@@ -47,9 +47,8 @@ internal static class StepDocs
 
             The body also has two booleans:
 
-            * `WaitForThreads` makes the clock [wait for a thread that has woken up](time.md#wait-for-threads). Set it if your
-              service sleeps on the clock. The option does not apply while the
-              failure of a sweep lasts in real time.
+            * `WaitForThreads` makes the clock [wait for a thread that has woken up](time.md#wait-for-threads), once anything has
+              slept on the clock. The default is true. The option does not apply while the failure of a sweep lasts in real time.
             * `AllTimersFollow` states that all timers of your service follow the cluster's clock, including its timeouts. A sweep then does
               not report that real time was not tested, and real time does not count as a pause before a retry. The cluster remembers this
               value until a reset.

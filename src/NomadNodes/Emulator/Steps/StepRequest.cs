@@ -39,7 +39,7 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     [Duration]
     public string? NextWithin { get; set; }
 
-    /// <summary>Whether the clock waits for a thread that has woken. It has an effect once anything has slept on the clock.</summary>
+    /// <summary>Whether the clock waits for a thread that has woken, once anything has slept on the clock. The default is true.</summary>
     public bool? WaitForThreads { get; set; }
 
     /// <summary>Whether all timers of the service follow the cluster's clock, also its timeouts. It stays set until a reset.</summary>

@@ -107,7 +107,7 @@ internal sealed class WaitDetector(
         return await driver.AdvanceAsync(by, cancellation);
     }
 
-    private bool CountsThreads(StepRequest step) => step.WaitForThreads is true && sleepers.HasSlept;
+    private bool CountsThreads(StepRequest step) => step.WaitForThreads is not false && sleepers.HasSlept;
 
     private TimeSpan? TimeUntilPolling(StepRequest step)
     {

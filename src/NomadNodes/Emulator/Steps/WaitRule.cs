@@ -132,7 +132,7 @@ internal sealed record ServiceObservation(RequestSample Look, RequestSample? Las
     /// <summary>Gets whether the service has slept on the cluster's clock since the last reset.</summary>
     public bool HasSlept { get; init; }
 
-    /// <summary>Gets whether the service has slept on the cluster's clock, and the step has WaitForThreads.</summary>
+    /// <summary>Gets whether the service has slept on the cluster's clock, and the step does not turn off WaitForThreads.</summary>
     public bool CountsThreads { get; init; }
 
     /// <summary>Gets the real time of the pauses that ended with a missing thread, since the last change of a node or a job.</summary>

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Emulator.Clock;
 using NomadNodes.Emulator.Requests;
+using NomadNodes.Emulator.Scripts;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -17,9 +18,10 @@ public sealed class WaitForThreadsTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
+    [InlineData(null, 1000)]
     [InlineData(true, 1000)]
     [InlineData(false, 100)]
-    public async Task FirstWait_TakesASecond_OnlyOnRequest(bool waitsForThreads, int milliseconds)
+    public async Task FirstWait_TakesASecond_UnlessTheStepTurnsItOff(bool? waitsForThreads, int milliseconds)
     {
         await BeginSleepAsync("1h");
 
@@ -79,6 +81,23 @@ public sealed class WaitForThreadsTests : IAsyncLifetime
     public async Task RepeatedRead_IsAPollAtOnce_IfNothingHasSlept() =>
         Assert.InRange((await TimeUntilWaitingAsync(work: () => _server.SendOkAsync("GET", "/v1/nodes"))).TotalSeconds, 0, 0.5);
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task ClockOfAScript_JumpsAfterTheUsualPause(int sleeps)
+    {
+        var script = _server.Cluster.Get<ScriptTime>();
+        for (var begun = 0; begun < sleeps; begun++)
+        {
+            await BeginSleepAsync("1h");
+        }
+
+        Assert.False(await script.TryJumpAsync());
+        _real.Advance(TimeSpan.FromMilliseconds(100));
+
+        Assert.True(await script.TryJumpAsync());
+    }
+
     private async Task BeginSleepAsync(string by)
     {
         var sleepers = _server.Cluster.Get<Sleepers>();
@@ -90,7 +109,7 @@ public sealed class WaitForThreadsTests : IAsyncLifetime
     private async Task EndOneSleepAsync() => await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
 
     /// <summary>Looks at the service ten times in each second of real time, and lets it work before each look.</summary>
-    private async Task<TimeSpan> TimeUntilWaitingAsync(bool waitsForThreads = true, Func<Task>? work = null)
+    private async Task<TimeSpan> TimeUntilWaitingAsync(bool? waitsForThreads = null, Func<Task>? work = null)
     {
         var requests = _server.Cluster.Get<OpenRequests>();
         var sleepers = _server.Cluster.Get<Sleepers>();
@@ -111,9 +130,10 @@ public sealed class WaitForThreadsTests : IAsyncLifetime
         return time;
     }
 
-    private async Task<bool> IsWaitingAsync(bool waitsForThreads)
+    private async Task<bool> IsWaitingAsync(bool? waitsForThreads)
     {
-        var step = $$"""{"By": "0s", "Timeout": "0s", "WaitForThreads": {{(waitsForThreads ? "true" : "false")}}}""";
+        var field = waitsForThreads is { } value ? $""", "WaitForThreads": {(value ? "true" : "false")}""" : "";
+        var step = $$"""{"By": "0s", "Timeout": "0s"{{field}}}""";
         return (await _server.SendOkAsync("POST", "/_emulator/clock/step", step)).GetProperty("Waiting").GetBoolean();
     }
 }
