@@ -9,7 +9,7 @@ source build/common.sh
 
 # check_python VERSION PACKAGE...
 check_python() (
-    packages=(pytest pytest-asyncio pytest-timeout pytest-xdist aiohttp anyio attrs httpx "${@:2}")
+    packages=(pytest pytest-asyncio pytest-timeout pytest-xdist aiohttp anyio attrs httpx requests "${@:2}")
     install_tools "plugin-check-$1" "python=$1" "${packages[@]}"
     # Without these modules, some tests would be skipped.
     for package in "${packages[@]/pytest-xdist/xdist}"; do
@@ -18,6 +18,10 @@ check_python() (
     cd fixtures/python
     # The tests mostly wait, so more of them run than the machine has cores.
     "$program" exec --Seed empty --Log:Level off -- python -m pytest -q -n 3 -p no:cacheprovider
+    certificates=$(mktemp -d)
+    trap 'rm -rf "$certificates"' EXIT
+    "$program" exec --Seed empty --Log:Level off --Http:Tls:Directory "$certificates" -- \
+        python -m pytest -q -n 3 -p no:cacheprovider tests/test_watches.py
 )
 
 check_python 3.9 time-machine
