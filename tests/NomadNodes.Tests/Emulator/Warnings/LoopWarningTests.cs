@@ -439,7 +439,7 @@ public sealed class LoopWarningTests : WarningTest
     // The real time of this test stands still, so a step cannot wait. A request can end on the server after the client has its response.
     private async Task StepAsync()
     {
-        const string Step = """{"Timeout": "0s", "Pause": "0s"}""";
+        const string Step = """{"Timeout": "0s", "Pause": "0s", "WaitForThreads": false}""";
         while (!(await Server.SendOkAsync("POST", "/_emulator/clock/step", Step)).GetProperty("Waiting").GetBoolean())
         {
         }

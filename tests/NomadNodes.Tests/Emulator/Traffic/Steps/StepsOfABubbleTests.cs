@@ -69,7 +69,8 @@ public sealed class StepsOfABubbleTests
     }
 
     private static Task<JsonElement> LookAsync(TroubledServer server, string more = "") =>
-        server.Control.SendOkAsync("POST", Path, $$"""{"By": "0s", "Pause": "0s", "Silence": "0s", "Timeout": "1m"{{more}}}""");
+        server.Control.SendOkAsync(
+            "POST", Path, $$"""{"By": "0s", "Pause": "0s", "Silence": "0s", "Timeout": "1m", "WaitForThreads": false{{more}}}""");
 
     private static SweepView ViewOfSweep(TroubledServer server)
     {
