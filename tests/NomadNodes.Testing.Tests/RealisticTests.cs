@@ -19,7 +19,7 @@ public sealed class RealisticTests
 
         await nomad.State.ResetAsync(o => o.Realistic = false);
         await fast.State.ResetAsync(o => (o.Realistic, o.UseJobTimes) = (true, false));
-        Assert.Equal(("", All), (await ObserveAsync(nomad), await ObserveAsync(fast)));
+        Assert.Equal(("", "metadata delay, rejoin"), (await ObserveAsync(nomad), await ObserveAsync(fast)));
 
         await nomad.State.ResetAsync();
         await fast.State.ResetAsync();
@@ -85,6 +85,29 @@ public sealed class RealisticTests
         await nomad.State.ResetAsync(o => o.Realistic = false);
 
         Assert.Equal(behaviour, await ObserveAsync(nomad));
+    }
+
+    [Fact]
+    public async Task StatedOptionsOfTheServer_WinOverRealistic_OfAResetAndACluster()
+    {
+        await using var nomad = await NomadServer.StartAsync(o =>
+            (o.Clock, o.Realistic, o.UseJobTimes, o.RejoinAfterPurge) = (ClockMode.Manual, false, false, false));
+        await using var other = await nomad.Clusters.CreateAsync("other", o => o.Realistic = true);
+
+        await nomad.State.ResetAsync(o => o.Realistic = true);
+
+        Assert.Equal(("metadata delay", "metadata delay"), (await ObserveAsync(nomad), await ObserveAsync(other)));
+    }
+
+    [Fact]
+    public async Task MetadataOfAHandle_IsOnTheNodeAtOnce()
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var node = await nomad.Nodes.AddAsync();
+
+        await nomad.Nodes.SetMetaAsync(node.ID, "keep", "true");
+
+        Assert.Equal("true", (await nomad.Nodes.GetAsync(node.ID)).Meta["keep"]);
     }
 
     private static async Task<string> ObserveAsync(NomadServer nomad)

@@ -34,18 +34,19 @@ internal sealed class CurrentMode(ServerSettings settings, bool followsProvider 
 
     public ApiVersion ApiVersion => Value.Version.Api;
 
-    public bool UseJobTimes => IsOn(Value.UseJobTimes);
+    public bool UseJobTimes => Value.UseJobTimes ?? IsRealistic;
 
-    public bool RejoinAfterPurge => IsOn(settings.Simulation.RejoinAfterPurge);
+    public bool RejoinAfterPurge => settings.Simulation.RejoinAfterPurge ?? IsRealistic;
 
+    /// <summary>Gets the time until a node has the metadata that a service has sent to its client.</summary>
     public TimeSpan MetaDelay => settings.Simulation.MetaDelay ?? (IsRealistic ? RealMetaDelay : TimeSpan.Zero);
+
+    /// <summary>Gets the same time for a test's own change, which arranges what the service finds.</summary>
+    public TimeSpan MetaDelayOfTest => settings.Simulation.MetaDelay ?? TimeSpan.Zero;
 
     /// <summary>Gets the settings of the cluster with the version that its agent reports.</summary>
     public ServerSettings Settings => settings.Reporting(Value.Version);
 
     // Nobody can shorten the waits of a real clock. The clock at the start counts, so that pausing a running one changes no behaviour.
     private bool IsRealistic => Value.Realistic ?? (followsProvider || settings.Clock.Mode is not ClockMode.Real);
-
-    // A test that asks for the realistic mode gets all of it, even if the server's settings turn a part off.
-    private bool IsOn(bool? part) => Value.Realistic is true || (part ?? IsRealistic);
 }

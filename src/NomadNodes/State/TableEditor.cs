@@ -12,7 +12,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     private readonly TableSchema<TKey, T> _schema;
     private readonly SortedTreeEditor<TKey, Row<T>> _rows;
     private readonly Table<TKey, T> _before;
-    private readonly List<(TKey Key, Row<T>? Previous, Row<T>? Next, ulong Index, bool IsFirst)> _undo = [];
+    private readonly List<(TKey Key, Row<T>? Previous, Row<T>? Next, ulong? Index, bool IsFirst)> _undo = [];
     private readonly HashSet<TKey> _changed = [];
     private ISecondaryIndexEditor<TKey, T>[]? _secondaryIndexes;
     private ulong _index;
@@ -49,6 +49,9 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     /// the index of the node pools.
     /// </summary>
     public void PutQuietly(T record) => Change(_schema.KeyOf(record), _schema.RowOf(record), index: 0);
+
+    /// <summary>Stores a record that differs only in members which no response shows. That is not one of the <see cref="Edits"/>.</summary>
+    public void PutHidden(T record) => Change(_schema.KeyOf(record), _schema.RowOf(record), index: null);
 
     public void Remove(TKey key, ulong index)
     {
@@ -90,8 +93,9 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     public IEnumerable<(T? Before, T? After)> Changes() => _changed.Select(key => (_before.Find(key)?.Record, _rows.Find(key)?.Record));
 
     /// <summary>Gets the changes of the current write in their order.</summary>
-    public IReadOnlyList<RowEdit<T>> Edits() =>
-        _undo.ConvertAll(edit => new RowEdit<T>(edit.Previous?.Record, edit.Next?.Record, edit.Index));
+    public IReadOnlyList<RowEdit<T>> Edits() => _undo
+        .FindAll(static edit => edit.Index is not null)
+        .ConvertAll(static edit => new RowEdit<T>(edit.Previous?.Record, edit.Next?.Record, edit.Index.GetValueOrDefault()));
 
     public void Checkpoint()
     {
@@ -161,7 +165,7 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
         return editors;
     }
 
-    private void Change(TKey key, Row<T>? row, ulong index) => _undo.Add((key, Set(key, row), row, index, _changed.Add(key)));
+    private void Change(TKey key, Row<T>? row, ulong? index) => _undo.Add((key, Set(key, row), row, index, _changed.Add(key)));
 }
 
 /// <summary>A table while the writer changes it, whatever its records are.</summary>

@@ -11,7 +11,7 @@ internal static class AgentServices
 {
     public static (NodeRegistrar Registrar, NodeAgents Agents) Of(StateStore store, CurrentMode mode)
     {
-        var (states, evaluations) = (new NodeAgentStates(new FakeTimeProvider()), new NodeEvaluations(Guid.NewGuid, mode));
+        var (states, evaluations) = (new NodeAgentStates(new FakeTimeProvider(), mode), new NodeEvaluations(Guid.NewGuid, mode));
         var statuses = new NodeStatusWriteService(states, evaluations);
         var machines = new Machines(states, statuses, evaluations);
         var registrar = new NodeRegistrar(store, states, evaluations, machines, Guid.NewGuid, mode);

@@ -30,8 +30,9 @@ public sealed class NodeWriteServiceTests : IDisposable
         var settings = new ServerSettings();
         var facts = new ServerFacts("10.0.0.9:4647", "dc7") { SerfAddress = "10.0.0.9:4648" };
         var servers = new ServerSet(_store, new CurrentCondition(TimeProvider.System), settings, facts);
-        var evaluations = new NodeEvaluations(Guid.NewGuid, new CurrentMode(settings));
-        _nodes = new NodeWriteService(_store, evaluations, facts, new(TimeProvider.System), new CurrentMode(settings), servers);
+        var mode = new CurrentMode(settings);
+        var evaluations = new NodeEvaluations(Guid.NewGuid, mode);
+        _nodes = new NodeWriteService(_store, evaluations, facts, new(TimeProvider.System, mode), mode, servers);
     }
 
     /// <summary>The ID and eligibility, whether the node drains, and the error. Only the first error is reported.</summary>

@@ -97,7 +97,10 @@ internal sealed class StateReplacer(
         await ReplaceAsync(
             ReplacementKind.RestoreAsNomad,
             snapshot.Parts,
-            (_, time) => WithHashedPools(snapshot.State, time) with { Index = Math.Max(store.HighestIndex, snapshot.State.Index) });
+            (previous, time) => WithWaitingMetadata(WithHashedPools(snapshot.State, time), previous, time) with
+            {
+                Index = Math.Max(store.HighestIndex, snapshot.State.Index),
+            });
         return snapshot.State.Index;
     }
 
@@ -108,6 +111,21 @@ internal sealed class StateReplacer(
         foreach (var pool in Tables.RecordsOf(state.NodePools).Where(pool => pool.Hash is null))
         {
             write.NodePools.PutQuietly(pool with { Hash = NodePoolHash.Compute(pool) });
+        }
+
+        return write.ToSnapshot();
+    }
+
+    /// <summary>The clients do not notice the restore, so the changes that they have yet to send stay stored.</summary>
+    private static Snapshot WithWaitingMetadata(Snapshot state, Snapshot previous, TimeProvider time)
+    {
+        var write = new WriteTransaction(state, time);
+        foreach (var node in Tables.RecordsOf(previous.Nodes).Where(ClientMetadata.WaitsIn))
+        {
+            if (write.Nodes.Find(UuidKey.Of(node.ID)) is { } restored)
+            {
+                write.Nodes.PutHidden(ClientMetadata.Of(node).KeepIn(restored));
+            }
         }
 
         return write.ToSnapshot();

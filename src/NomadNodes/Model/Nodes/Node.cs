@@ -44,8 +44,8 @@ internal sealed partial record Node
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 
     /// <summary>
-    /// Gets the metadata that was set at run time, which is also part of <see cref="Meta"/>. Null removes a key of the configuration. It is
-    /// stored, but is not part of responses.
+    /// Gets the metadata that was set at run time. Null removes a key. It is stored, but is not part of responses. Where
+    /// <see cref="Meta"/> differs from it, the client has accepted a change and has not sent it yet.
     /// </summary>
     [HoldsNulls]
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Nodes;
@@ -10,7 +11,7 @@ namespace NomadNodes.Nodes;
 /// again, and are part of snapshots. Only the writer changes them, so that no change comes after the removal of the node. Reads are
 /// thread-safe.
 /// </summary>
-internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommitObserver, IStatefulService
+internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentMode mode) : ICommitObserver, IStatefulService
 {
     private readonly ConcurrentDictionary<UuidKey, NodeAgentState> _states = new();
     private long _boots;
@@ -197,6 +198,15 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
         {
             _states[id] = jump == TimeSpan.Zero ? state : state.After(jump, now);
         }
+
+        // After a start or an import, only the nodes know of metadata that waits. Its delay begins again.
+        foreach (var (id, row) in replacement.State.Nodes.Rows)
+        {
+            if (ClientMetadata.WaitsIn(row.Record) && Of(id).Metadata is null)
+            {
+                _states[id] = Of(id) with { Metadata = ClientMetadata.Of(row.Record), MetadataDueAt = now + mode.MetaDelay };
+            }
+        }
     }
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
@@ -244,7 +254,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock) : ICommi
             Change(id, state => state with { IsSilencedInDrain = false });
         }
 
-        if (Of(id) is { Metadata: { } metadata } agent && agent.MetadataDueAt <= clock.GetUtcNow() && metadata.IsStoredIn(node))
+        if (Of(id) is { Metadata: { } metadata } agent && agent.MetadataDueAt <= clock.GetUtcNow() && metadata.IsSentTo(node))
         {
             SetMetadata(id, metadata);
         }

@@ -221,7 +221,7 @@ internal sealed class NodeAgents(
                 states.Remove(id);
                 break;
             case (AgentStepKind.SendMetadata, { } node):
-                NodeMetadata.Send(write, node, agent.Metadata!, evaluations);
+                NodeMetadata.Send(write, node, agent.Metadata!.ApplyTo(node), evaluations);
                 break;
             case (AgentStepKind.BecomeReady, { } node):
                 if (node.Status != NodeStatus.Initializing

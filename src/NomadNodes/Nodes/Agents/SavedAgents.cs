@@ -74,7 +74,7 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         ReportedStatus = state.ReportedStatus,
         StartIndex = state.StartIndex,
         StartedAt = state.StartedAt,
-        // A change that has not reached the node survives a restart of the server. It is not stored, so the end of the process loses it.
+        // A change that has not reached the node keeps the time at which it is due.
         Metadata = state.MetadataDueAt is null ? null : state.Metadata,
         MetadataDueAt = state.MetadataDueAt,
     };

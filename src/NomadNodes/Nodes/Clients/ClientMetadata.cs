@@ -29,24 +29,51 @@ internal sealed record ClientMetadata(IReadOnlyDictionary<string, string> Static
         }
     }
 
-    /// <summary>Gets the layers that a node stores.</summary>
+    /// <summary>Gets the layers that a node stores, including a change that waits.</summary>
     public static ClientMetadata Of(Node node)
     {
-        var dynamic = node.DynamicMeta ?? [];
-        var visible = node.Meta?.Where(pair => !dynamic.ContainsKey(pair.Key)) ?? [];
-        var hidden = node.HiddenMeta?.Where(pair => dynamic.ContainsKey(pair.Key)) ?? [];
-        return new ClientMetadata(visible.Concat(hidden).ToDictionary(StringComparer.Ordinal), dynamic);
+        var stored = node.DynamicMeta ?? [];
+        var visible = node.Meta?.Where(pair => !stored.ContainsKey(pair.Key)) ?? [];
+        var hidden = node.HiddenMeta?.Where(pair => stored.ContainsKey(pair.Key)) ?? [];
+        var configured = visible.Concat(hidden).ToDictionary(StringComparer.Ordinal);
+        var dynamic = stored.Where(pair => pair.Value is not null || !IsBeingRemoved(pair.Key));
+        return new ClientMetadata(configured, dynamic.ToDictionary(StringComparer.Ordinal));
+
+        bool IsBeingRemoved(string key) => !configured.ContainsKey(key) && node.Meta?.ContainsKey(key) == true;
     }
 
-    /// <summary>Returns the node with the effective values, and with what <see cref="Of"/> needs to separate the layers again.</summary>
-    public Node ApplyTo(Node node)
+    /// <summary>Gets whether the node stores a change that its client has not sent yet.</summary>
+    public static bool WaitsIn(Node node) => node.DynamicMeta?.Any(pair => node.Meta?.GetValueOrDefault(pair.Key) != pair.Value) == true;
+
+    /// <summary>Returns the node with the effective values, and with the layers.</summary>
+    public Node ApplyTo(Node node) => KeepIn(node with { Meta = Merged });
+
+    /// <summary>Returns the node with the effective values of some keys, and with the layers. The other keys wait.</summary>
+    public Node ApplyTo(Node node, IEnumerable<string> keys)
     {
-        var hidden = Static.Where(pair => Dynamic.ContainsKey(pair.Key)).ToDictionary(StringComparer.Ordinal);
-        return node with { Meta = Merged, DynamicMeta = new(Dynamic), HiddenMeta = hidden.Count == 0 ? null : hidden };
+        var sent = keys.ToHashSet(StringComparer.Ordinal);
+        var others = node.Meta?.Where(pair => !sent.Contains(pair.Key)) ?? [];
+        var meta = others.Concat(Merged.Where(pair => sent.Contains(pair.Key)));
+        return KeepIn(node with { Meta = meta.ToDictionary(StringComparer.Ordinal) });
     }
 
-    /// <summary>Gets whether the node has the values that were set at run time.</summary>
-    public bool IsStoredIn(Node node) => node.DynamicMeta is { } stored
+    /// <summary>Returns the node with the values that it shows, and with what <see cref="Of"/> needs to find the layers again.</summary>
+    public Node KeepIn(Node node)
+    {
+        var dynamic = new Dictionary<string, string?>(Dynamic, StringComparer.Ordinal);
+        // Without this mark, a value whose removal waits would look like one of the configuration.
+        foreach (var key in node.Meta?.Keys.Where(key => !Static.ContainsKey(key)) ?? [])
+        {
+            dynamic.TryAdd(key, null);
+        }
+
+        var hidden = Static.Where(pair => Dynamic.ContainsKey(pair.Key)).ToDictionary(StringComparer.Ordinal);
+        return node with { DynamicMeta = dynamic, HiddenMeta = hidden.Count == 0 ? null : hidden };
+    }
+
+    /// <summary>Gets whether the node shows the values that were set at run time.</summary>
+    public bool IsSentTo(Node node) => node.DynamicMeta is { } stored
+        && !WaitsIn(node)
         && stored.Count == Dynamic.Count
         && Dynamic.All(pair => stored.TryGetValue(pair.Key, out var value) && value == pair.Value);
 

@@ -76,7 +76,8 @@ internal static class NodeClientEndpoints
             return error;
         }
 
-        return (await metadata.ApplyAsync(node, body.Meta!)).Succeeded(out var applied, out error)
+        var isOfTest = request.Context.Request.IsUnseen();
+        return (await metadata.ApplyAsync(node, body.Meta!, isOfTest)).Succeeded(out var applied, out error)
             ? Response.Json(applied)
             : error;
     }

@@ -11,8 +11,9 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents, Nod
 {
     public byte[] Of(Node node) => Bytes(agents.Of(UuidKey.Of(node.ID)).MetadataOf(node));
 
-    /// <summary>Changes the client's metadata at once, and that of its node after <see cref="CurrentMode.MetaDelay"/>.</summary>
-    public Task<Outcome<byte[]>> ApplyAsync(Node node, IReadOnlyDictionary<string, string?> changes) =>
+    /// <summary>Changes the client's metadata at once, and that of its node after the delay. The change is stored in both cases.</summary>
+    /// <param name="isOfTest">Whether the test has sent the change, and not the service that it tests.</param>
+    public Task<Outcome<byte[]>> ApplyAsync(Node node, IReadOnlyDictionary<string, string?> changes, bool isOfTest) =>
         store.WriteAsync<Outcome<byte[]>>(write =>
         {
             var key = UuidKey.Of(node.ID);
@@ -22,24 +23,32 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents, Nod
             }
 
             var layers = agents.Of(key).MetadataOf(known).With(changes);
-            if (mode.MetaDelay > TimeSpan.Zero)
+            var delay = isOfTest ? mode.MetaDelayOfTest : mode.MetaDelay;
+            if (delay > TimeSpan.Zero)
             {
-                agents.SetMetadata(key, layers, write.Now.ToDateTimeOffset() + mode.MetaDelay);
+                agents.SetMetadata(key, layers, write.Now.ToDateTimeOffset() + delay);
+                write.Nodes.PutHidden(layers.KeepIn(known));
+            }
+            else if (agents.Of(key).MetadataDueAt is { } dueAt)
+            {
+                // The test's change must not shorten the wait of the service's.
+                agents.SetMetadata(key, layers, dueAt);
+                Send(write, known, layers.ApplyTo(known, changes.Keys), evaluations);
             }
             else
             {
                 agents.SetMetadata(key, layers);
-                Send(write, known, layers, evaluations);
+                Send(write, known, layers.ApplyTo(known), evaluations);
             }
 
             return Bytes(layers);
         });
 
-    /// <summary>Stores a client's metadata in its node. Nomad: if no value changes, this is a write without evaluations.</summary>
-    public static void Send(WriteTransaction write, Node known, ClientMetadata layers, NodeEvaluations evaluations)
+    /// <summary>Stores a node with its new metadata. Nomad: if no value changes, this is a write without evaluations.</summary>
+    public static void Send(WriteTransaction write, Node known, Node sent, NodeEvaluations evaluations)
     {
         var index = write.NextIndex();
-        var changed = layers.ApplyTo(known) with { ModifyIndex = index, StatusUpdatedAt = write.Now.UnixSeconds };
+        var changed = sent with { ModifyIndex = index, StatusUpdatedAt = write.Now.UnixSeconds };
         NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
         if (NodeDifference.RequiresEvaluations(known, changed))
         {

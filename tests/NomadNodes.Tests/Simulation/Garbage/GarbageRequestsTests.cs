@@ -23,7 +23,7 @@ public sealed class GarbageRequestsTests : IDisposable
         _logs = new LoggerFactory([_log]);
         var mode = new CurrentMode(new());
         _requests = new GarbageRequests(
-            new GarbageWriteService(_store, new NodeEvaluations(Guid.NewGuid, mode), new NodeAgentStates(TimeProvider.System), mode),
+            new GarbageWriteService(_store, new NodeEvaluations(Guid.NewGuid, mode), new NodeAgentStates(TimeProvider.System, mode), mode),
             _logs.CreateLogger<GarbageRequests>());
     }
 
