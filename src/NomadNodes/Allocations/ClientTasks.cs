@@ -12,6 +12,7 @@ internal static class ClientTasks
 
     private const string StartedType = "Started";
     private const string KillingType = "Killing";
+    private const string TerminatedType = "Terminated";
 
     private const int SigKill = 9;
 
@@ -71,6 +72,9 @@ internal static class ClientTasks
                 ? Timestamp.FromUnixNanoseconds(killing.Time)
                 : null;
 
+        /// <summary>Gets whether the process has ended before any kill signal.</summary>
+        public bool HasExitedByItself => state.Events is [.., { Type: TerminatedType }];
+
         /// <summary>Nomad: a task that starts again after a reboot still has its directory, and this does not count as a restart.</summary>
         public TaskState Start(Timestamp now)
         {
@@ -98,6 +102,9 @@ internal static class ClientTasks
         /// <summary>Ends the task like a process that does not handle its kill signal.</summary>
         public TaskState EndKill(JobTask task, Timestamp now) => Killed(state, SignalOf(task), now);
 
+        /// <summary>Ends a task whose work ends after its kill signal. Nomad: it keeps its exit code, but does not fail.</summary>
+        public TaskState ExitInKill(int exitCode, Timestamp now) => Killed(state, exitCode, signal: 0, now);
+
         /// <summary>Ends a task that has used up its kill_timeout.</summary>
         public TaskState ForceKill(Timestamp now) => Killed(state, SigKill, now);
     }
@@ -106,9 +113,11 @@ internal static class ClientTasks
     public static TaskState Add(this TaskState state, params TaskEvent[] events) =>
         state with { Events = [.. (state.Events ?? []).Concat(events).TakeLast(MaxEvents)] };
 
-    private static TaskState Killed(TaskState state, int signal, Timestamp now) =>
+    private static TaskState Killed(TaskState state, int signal, Timestamp now) => Killed(state, 128 + signal, signal, now);
+
+    private static TaskState Killed(TaskState state, int exitCode, int signal, Timestamp now) =>
         (state with { State = Dead, FinishedAt = now })
-            .Add(Terminated(128 + signal, signal, now), Event("Killed", "Task successfully killed", now));
+            .Add(Terminated(exitCode, signal, now), Event("Killed", "Task successfully killed", now));
 
     private static int SignalOf(JobTask task) => task.KillSignal switch
     {
@@ -132,7 +141,7 @@ internal static class ClientTasks
     }
 
     private static TaskEvent Terminated(int exitCode, int signal, Timestamp now) =>
-        Event("Terminated", signal == 0 ? $"Exit Code: {exitCode}" : $"Exit Code: {exitCode}, Signal: {signal}", now) with
+        Event(TerminatedType, signal == 0 ? $"Exit Code: {exitCode}" : $"Exit Code: {exitCode}, Signal: {signal}", now) with
         {
             ExitCode = exitCode,
             Signal = signal,

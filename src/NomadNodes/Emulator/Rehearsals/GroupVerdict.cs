@@ -1,3 +1,4 @@
+using NomadNodes.Allocations;
 using NomadNodes.Emulator.History;
 using NomadNodes.Evaluations;
 using NomadNodes.Model;
@@ -153,7 +154,12 @@ internal sealed class GroupVerdict
     // A task that fails by itself loses something to the drain only if its next attempt has no place.
     private bool IsInterrupted(Allocation alloc) => alloc.ClientStatus == AllocClientStatus.Failed && !IsToldToLeave(alloc)
         ? _failure is not null
-        : alloc.IsServerTerminal || IsLeftBehind(alloc);
+        : (alloc.IsServerTerminal && !HasFinishedItsWork(alloc)) || IsLeftBehind(alloc);
+
+    // Batch work that should stop can still complete during its shutdown_delay.
+    private static bool HasFinishedItsWork(Allocation alloc) =>
+        alloc is { ClientStatus: AllocClientStatus.Complete, Job.Type: JobType.Batch or JobType.Sysbatch, Group.Tasks: { } tasks }
+        && tasks.All(task => task.IsSidecar || alloc.TaskStates?.GetValueOrDefault(task.Name)?.HasExitedByItself == true);
 
     /// <summary>Gets whether a drain has asked for a replacement that the allocation did not have at the start.</summary>
     private bool MustMove(Allocation alloc) =>

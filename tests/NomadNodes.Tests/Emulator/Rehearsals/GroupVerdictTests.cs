@@ -30,6 +30,18 @@ public sealed class GroupVerdictTests
         Assert.Equal(lost == 0, report.Passed);
     }
 
+    [Theory]
+    [InlineData("62m", 0, "the work ends by itself")]
+    [InlineData("70m", 1, Killed)]
+    public async Task BatchWork_IsNotLost_IfItCompletesInItsShutdownDelay(string runFor, int lost, string reason)
+    {
+        var seed = new RehearsalSeed("ab")
+            .Job("work", "a", type: "batch", group: "\"ShutdownDelay\": 300000000000,", config: $"\"run_for\": \"{runFor}\",");
+        await using var server = await seed.StartAsync();
+
+        Assert.Equal([("work", lost, reason)], RowsOf(await RehearseAsync(server)));
+    }
+
     [Fact]
     public async Task Losses_ComeFirst()
     {
