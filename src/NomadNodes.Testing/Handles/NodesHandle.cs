@@ -222,8 +222,8 @@ public sealed class NodesHandle
     }
 
     /// <summary>
-    /// Sets a value of the node's dynamic metadata, as <c>nomad node meta apply</c> does. It outlasts a reboot. With a
-    /// <c>MetaDelay</c>, as in the realistic mode, the node has it after this time on the cluster's clock.
+    /// Sets a value of the node's dynamic metadata, as <c>nomad node meta apply</c> does. It outlasts a reboot. The node has it
+    /// at once, unless you set <see cref="NomadServerOptions.MetaDelay"/>.
     /// </summary>
     /// <param name="id">The node's ID.</param>
     /// <param name="key">The name of the value.</param>

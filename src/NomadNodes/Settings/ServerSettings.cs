@@ -181,17 +181,18 @@ public sealed record SimulationSettings
 
     /// <summary>
     /// Gets the time until an idle scheduler processes an evaluation, so that a client can read a job as it was registered. It uses the
-    /// cluster's clock, but is 0 with a manual clock.
+    /// cluster's clock. With null, it is 5 ms, or zero with a manual clock.
     /// </summary>
-    public TimeSpan SchedulingDelay { get; init; } = TimeSpan.FromMilliseconds(5);
+    public TimeSpan? SchedulingDelay { get; init; }
 
     /// <summary>Gets the time until a client starts a new allocation.</summary>
     public TimeSpan StartDelay { get; init; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// Gets the time until a running allocation is healthy. Nomad uses min_healthy_time of the group, with a default of 10 seconds.
+    /// Gets the time until a running allocation is healthy. With <see cref="UseJobTimes"/>, a longer min_healthy_time applies instead, and
+    /// an allocation that misses its healthy_deadline is unhealthy. With null, it is the min_healthy_time, or 500 ms for quick clients.
     /// </summary>
-    public TimeSpan HealthyDelay { get; init; } = TimeSpan.FromMilliseconds(500);
+    public TimeSpan? HealthyDelay { get; init; }
 
     /// <summary>Gets the time until a client stops an allocation that should stop.</summary>
     public TimeSpan StopDelay { get; init; } = TimeSpan.FromMilliseconds(300);
@@ -200,8 +201,8 @@ public sealed record SimulationSettings
     public TimeSpan MaxKillTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// Gets whether clients obey the min_healthy_time and healthy_deadline of jobs in place of <see cref="HealthyDelay"/>. With null, they
-    /// do if the cluster is <see cref="Realistic"/>. A reset can override this setting.
+    /// Gets whether clients obey the min_healthy_time and healthy_deadline of jobs. With null, they do if the cluster is
+    /// <see cref="Realistic"/>. A reset can override this setting.
     /// </summary>
     public bool? UseJobTimes { get; init; }
 
@@ -241,15 +242,15 @@ public sealed record SimulationSettings
     public bool? RejoinAfterPurge { get; init; }
 
     /// <summary>
-    /// Gets the time until the servers have a change of a client's metadata. With null, it is 7 seconds if the cluster is
-    /// <see cref="Realistic"/>, and otherwise zero.
+    /// Gets the time until the servers have a change of a client's metadata. With null, it is zero, except that a service's change
+    /// takes 7 seconds if the cluster is <see cref="Realistic"/>.
     /// </summary>
     public TimeSpan? MetaDelay { get; init; }
 
     /// <summary>
     /// Gets whether <see cref="UseJobTimes"/>, <see cref="RejoinAfterPurge"/> and a <see cref="MetaDelay"/> apply as on a real cluster.
-    /// With null, a cluster that starts with a manual or scaled clock is realistic. True overrides the two switches, and false turns none
-    /// of them off. A reset can override this setting.
+    /// With null, a cluster that starts with a manual or scaled clock is realistic. Each of the three settings wins over this one if
+    /// it is not null. A reset can override this setting.
     /// </summary>
     public bool? Realistic { get; init; }
 

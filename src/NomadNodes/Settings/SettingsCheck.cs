@@ -59,10 +59,10 @@ internal static class SettingsCheck
         Expect(settings.Simulation.DrainDelay >= TimeSpan.Zero, "Simulation:DrainDelay: is negative. Use 0s or more.");
         var simulation = settings.Simulation;
         Expect(
-            simulation.SchedulingDelay >= TimeSpan.Zero && simulation.SchedulingDelay <= MaxSchedulingDelay,
+            simulation.SchedulingDelay is not { } scheduling || (scheduling >= TimeSpan.Zero && scheduling <= MaxSchedulingDelay),
             $"Simulation:SchedulingDelay: is not between 0s and {MaxSchedulingDelay.TotalSeconds}s.");
         Expect(simulation.StartDelay >= TimeSpan.Zero, "Simulation:StartDelay: is negative. Use 0s or more.");
-        Expect(simulation.HealthyDelay >= TimeSpan.Zero, "Simulation:HealthyDelay: is negative. Use 0s or more.");
+        Expect(simulation.HealthyDelay.GetValueOrDefault() >= TimeSpan.Zero, "Simulation:HealthyDelay: is negative. Use 0s or more.");
         Expect(simulation.StopDelay >= TimeSpan.Zero, "Simulation:StopDelay: is negative. Use 0s or more.");
         Expect(simulation.MaxKillTimeout >= TimeSpan.Zero, "Simulation:MaxKillTimeout: is negative. Use 0s or more.");
         Expect(simulation.BatchDuration >= TimeSpan.Zero, "Simulation:BatchDuration: is negative. Use 0s or more.");

@@ -16,6 +16,8 @@ namespace NomadNodes.Simulation;
 /// </param>
 internal sealed class EvaluationBroker(EvaluationWriteService writes, SimulationSettings settings) : ISimulationComponent
 {
+    private static readonly TimeSpan DefaultDelay = TimeSpan.FromMilliseconds(5);
+
     // The time since which the scheduler has been busy, or null if it is idle.
     private DateTimeOffset? _busySince;
 
@@ -103,13 +105,13 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
         }
 
         var since = _busySince.Value;
-        var waits = !context.TimeStandsStill
-            && context.Snapshot.Evals.Find(id)?.Record.TriggeredBy
-                is EvalTrigger.JobRegister or EvalTrigger.JobDeregister or EvalTrigger.AllocFailure;
+        var delay = settings.SchedulingDelay ?? (context.TimeStandsStill ? TimeSpan.Zero : DefaultDelay);
+        var waits = context.Snapshot.Evals.Find(id)?.Record.TriggeredBy
+            is EvalTrigger.JobRegister or EvalTrigger.JobDeregister or EvalTrigger.AllocFailure;
         // The delay also ends if the date was set back.
-        if (waits && context.Now >= since && context.Now < since + settings.SchedulingDelay)
+        if (waits && context.Now >= since && context.Now < since + delay)
         {
-            return StepResult.Until(since + settings.SchedulingDelay);
+            return StepResult.Until(since + delay);
         }
 
         await ProcessAsync(context, id);

@@ -23,7 +23,7 @@ public sealed class EvaluationBrokerTests
 
         await cluster.RegisterAsync(group: "");
         var early = cluster.Live.Count;
-        cluster.Bench.RealTime.Advance(new SimulationSettings().SchedulingDelay);
+        cluster.Bench.RealTime.Advance(TimeSpan.FromMilliseconds(5));
         await cluster.Bench.SettleAsync();
 
         Assert.Equal(0, early);
