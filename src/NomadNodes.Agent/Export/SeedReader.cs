@@ -125,12 +125,18 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         if (layers?["Meta"] is not JsonObject merged)
         {
             _summary.CountNodeWithoutMetadataLayers();
+            return;
         }
-        else if (layers["Dynamic"] is JsonObject { Count: > 0 } dynamic)
+
+        // The client can have changes that its node does not have yet.
+        if (merged.Count > 0 || node[nameof(Node.Meta)] is not null)
+        {
+            node[nameof(Node.Meta)] = merged.DeepClone();
+        }
+
+        if (layers["Dynamic"] is JsonObject { Count: > 0 } dynamic)
         {
             var hidden = (layers["Static"] as JsonObject ?? []).Where(pair => dynamic.ContainsKey(pair.Key));
-            // The client can have changes that its node does not have yet.
-            node[nameof(Node.Meta)] = merged.DeepClone();
             node[nameof(Node.DynamicMeta)] = dynamic.DeepClone();
             node[nameof(Node.HiddenMeta)] = new JsonObject(hidden.Select(pair => KeyValuePair.Create(pair.Key, pair.Value?.DeepClone())));
         }

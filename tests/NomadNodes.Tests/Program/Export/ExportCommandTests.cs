@@ -79,6 +79,23 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         Assert.Equal("moved", (await copy.ReadNodeAsync()).GetProperty("Meta").GetProperty("a").GetString());
     }
 
+    [Fact]
+    public async Task Export_HasTheRemovalOfTheLastDynamicValue_WhileItWaits()
+    {
+        const string path = $"/v1/client/metadata?node_id={TestServer.NodeId}";
+        await using var source = await TestServer.StartAsync(settings => settings with { Clock = new() { Mode = ClockMode.Manual } });
+        await source.RegisterAsync(more: """, "Status": "ready" """);
+        await source.SendOkAsync("POST", path, """{"Meta": {"a": "1"}}""");
+        await source.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "7s"}""");
+        await source.SendOkAsync("POST", path, """{"Meta": {"a": null}}""");
+
+        var (_, seed, _) = await ExportAsync("--from", source.App.Address.ToString());
+
+        await using var copy = await TestServer.StartAsync();
+        await copy.SendOkAsync("PUT", "/_emulator/state", seed);
+        Assert.Empty((await copy.SendOkAsync("GET", path)).GetProperty("Meta").EnumerateObject());
+    }
+
     [Theory]
     [InlineData(403)]
     [InlineData(404)]
