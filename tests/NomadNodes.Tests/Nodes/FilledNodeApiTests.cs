@@ -13,6 +13,18 @@ public sealed class FilledNodeApiTests
         "HostNetworks": {"public": {"CIDR": "192.0.2.0/24", "ReservedPorts": "90"}, "outside": {"CIDR": "192.0.2.0/24"}, "storage": {}},
         """;
 
+    [Fact]
+    public async Task Architecture_IsInTheAttributeOfTheCpu_AsOnARealNode()
+    {
+        await using var server = await StartAsync();
+
+        await AddNodeAsync(server);
+
+        var attributes = (await server.ReadNodeAsync()).GetProperty("Attributes");
+        Assert.Equal("amd64", attributes.GetProperty("cpu.arch").GetString());
+        Assert.False(attributes.TryGetProperty("arch", out _));
+    }
+
     [Theory]
     [InlineData("{}", "x86_64")]
     [InlineData("""{"cpu.arch": "arm64"}""", "aarch64")]

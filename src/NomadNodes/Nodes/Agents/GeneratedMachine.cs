@@ -102,7 +102,6 @@ internal sealed class GeneratedMachine(MachineSize size)
 
     private Dictionary<string, string> Attributes() => new()
     {
-        ["arch"] = "x86",
         [CpuArch] = "amd64",
         ["cpu.frequency"] = Text(MHzPerCore),
         ["cpu.modelname"] = string.Create(CultureInfo.InvariantCulture, $"Virtual CPU @ {MHzPerCore / 1000.0:0.00}GHz"),
