@@ -199,10 +199,10 @@ public sealed class NodesHandle
     /// <param name="extraAttributes">
     /// The attributes that are added or changed when the node joins again, such as <c>kernel.version</c>. The others stay.
     /// </param>
-    /// <param name="byService">True in a fake cloud, false for a failure that the test injects, or null if that is not known.</param>
+    /// <param name="byService">False for a failure that the test injects. Otherwise, the reboot counts as that of the service.</param>
     /// <param name="joinAfter">
-    /// The time on the cluster's clock for which the machine is off. The default is a minute if <paramref name="byService"/> is true, and
-    /// otherwise zero.
+    /// The time on the cluster's clock for which the machine is off. The default is a minute, or zero if <paramref name="byService"/> is
+    /// false.
     /// </param>
     /// <param name="readyAfter">The time for which the node is then <c>initializing</c>.</param>
     /// <param name="meta">The new static metadata, or null to keep it.</param>

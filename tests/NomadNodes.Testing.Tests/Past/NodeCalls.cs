@@ -86,7 +86,7 @@ internal static class NodeCalls
         new("Nodes.RebootAsync(id, extraAttributes)", VeteranAndItsJobs, async (past, round) =>
         {
             var attributes = new Dictionary<string, string> { ["kernel.version"] = $"6.{round}" };
-            await AssertRebootsAsync(past, past.Nomad.Nodes.RebootAsync(Veteran, attributes, joinAfter: Boot));
+            await AssertRebootsAsync(past, past.Nomad.Nodes.RebootAsync(Veteran, attributes, byService: false, joinAfter: Boot));
             Assert.Equal($"6.{round}", (await past.VeteranAsync()).Attributes["kernel.version"]);
         }),
         new("Nodes.SetMetaAsync(id, key, value)", ["node web-1"], async (past, _) =>

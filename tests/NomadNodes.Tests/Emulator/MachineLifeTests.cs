@@ -12,7 +12,7 @@ public sealed class MachineLifeTests : MachineTest
 {
     [Theory]
     [InlineData("PUT", Agent + "/silence", """{"Silent": false}""")]
-    [InlineData("PUT", Agent + "/reboot", null)]
+    [InlineData("PUT", Agent + "/reboot", """{"ByService": false}""")]
     [InlineData("PUT", "/_emulator/nodes", $$"""{"ID": "{{TestServer.NodeId}}"}""")]
     public async Task TerminatedMachine_Starts(string method, string path, string? body)
     {
@@ -99,7 +99,7 @@ public sealed class MachineLifeTests : MachineTest
         await ActAsync("status", """{"Status": "down"}""");
         await ActAsync("silence", """{"Silent": true}""");
         await ActAsync("reachable", """{"Reachable": false}""");
-        await ActAsync("reboot");
+        await ActAsync("reboot", """{"JoinAfter": "0s"}""");
         Assert.Equal(("ready", (false, true)), (await StatusAfterAsync("1h"), await SwitchesAsync()));
 
         await ActAsync("reboot", Times);

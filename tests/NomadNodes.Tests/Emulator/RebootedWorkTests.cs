@@ -40,7 +40,7 @@ public sealed class RebootedWorkTests : MachineTest
     {
         await RunAsync(type);
 
-        await ActAsync("reboot", """{"ReadyAfter": "1m"}""");
+        await ActAsync("reboot", """{"JoinAfter": "0s", "ReadyAfter": "1m"}""");
 
         Assert.Equal(("initializing", "run running"), (await StatusAfterAsync("59s"), Statuses));
         Assert.Equal(("ready", "run running"), (await StatusAfterAsync("1s"), Statuses));
@@ -52,7 +52,7 @@ public sealed class RebootedWorkTests : MachineTest
         await RunAsync("batch");
         await StatusAfterAsync("50m");
 
-        await ActAsync("reboot");
+        await ActAsync("reboot", """{"JoinAfter": "0s"}""");
 
         await StatusAfterAsync("59m");
         Assert.Equal("run running", Statuses);
@@ -160,7 +160,7 @@ public sealed class RebootedWorkTests : MachineTest
             await ActAsync("terminate");
         }
 
-        await (call == "nodes" ? AddAsync() : ActAsync(call));
+        await (call == "nodes" ? AddAsync() : ActAsync(call, """{"JoinAfter": "0s"}"""));
 
         await StatusAfterAsync("2s");
         Assert.Equal("run failed, run running", Statuses.Replace("stop failed", "run failed", StringComparison.Ordinal));

@@ -76,7 +76,7 @@ internal static class HistoryCheckDocs
         "The check fails if a node was removed without a complete drain, or was eligible again after its drain. It also fails if no node "
             + "was removed, or if the history has dropped changes that could change the result. The check ignores a drain that starts "
             + "while the machine is off because your service terminated it while it ran jobs. It also ignores a drain during which your "
-            + "service terminates the busy machine with `ByService`.",
+            + "service terminates the busy machine.",
         "The node web-1 was removed before a drain of it was complete:",
         Node);
 

@@ -103,13 +103,13 @@ internal sealed class RunHistory(
             var change = HistoryChange.Of(end.Node, HistoryChange.TurnedOff, store.Current.Index, clock.GetUtcNow());
             RecordAvailability(end.Node, end.Node, isAvailable: false, change);
             _run.Available.Observe();
-            if (end is { ByService: true, IsBusy: true, Node.DrainStrategy: not null })
+            if (end is { IsOfService: true, IsBusy: true, Node.DrainStrategy: not null })
             {
                 _run.Drained.MarkTooLate(end.Node.ID);
             }
 
             // After other ends, a right service cannot act before Nomad has noticed them.
-            if (ends.IsOfService(end))
+            if (end.IsOfService)
             {
                 _run.Groups.TurnOff([.. end.Running, .. end.Stopping.Where(alloc => alloc.IsServerTerminal)], change, store.Current);
             }
@@ -245,11 +245,6 @@ internal sealed class RunHistory(
 
     private void Record(WriteRecord write, RowEdit<Node> edit)
     {
-        if (edit is { Before: { } purged, After: null } && write.Request is { IsOfClient: true } && ends.IsBlamedByPurge(purged))
-        {
-            _run.Drained.MarkTooLate(purged.ID);
-        }
-
         List<HistoryChange> changes = [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Record(ChangeOf(write, edit, name)))];
         foreach (var change in changes)
         {

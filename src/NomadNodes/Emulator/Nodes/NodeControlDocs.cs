@@ -11,7 +11,7 @@ internal static class NodeControlDocs
     // Another node of the demo cluster, so that the other examples still work afterwards.
     private const string SpareNode = "787796f7-c28d-76f4-f9e4-ee3488a175a2";
 
-    private const string ByService = "ByService is true if your service has requested the call, and false if the test injects a failure.";
+    private const string ByService = "The call counts as that of your service. If the test injects a failure, set ByService to false.";
 
     private const string View =
         """{"ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Status": "ready", "Silent": false, "Reachable": true, "LastHeartbeat": null}""";
@@ -153,7 +153,8 @@ internal static class NodeControlDocs
     {
         Parameters = [ControlDocs.NodeId with { Example = SpareNode }],
         Details = """
-            * `JoinAfter` and `ReadyAfter` can each be up to 8760h. Their default is 0s, but `JoinAfter` is 1m if `ByService` is true.
+            * `JoinAfter` and `ReadyAfter` can each be up to 8760h. The default of `JoinAfter` is 1m, or 0s if `ByService` is false.
+              That of `ReadyAfter` is 0s.
             * The call also starts a machine that is off. If the machine is booting, its boot starts again.
             * If the node is purged or garbage-collected during the reboot, it joins as a new node.
             * `ByService` determines whether turning off a busy machine

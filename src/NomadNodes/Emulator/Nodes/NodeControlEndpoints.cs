@@ -75,11 +75,10 @@ internal static class NodeControlEndpoints
         (await agents.TerminateAsync(node.Key, body.Value.ByService)).ToResult();
 
     private static async Task<ControlResult<NodeAgentResponse>> RebootAsync(
-        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents, MachineOrders orders)
+        ControlBody<RebootRequest> body, NodeId node, NodeAgents agents)
     {
         var (_, meta, attributes, byService) = body.Value;
-        var times = body.Value.Times(orders);
-        return (await agents.RebootAsync(node.Key, times, meta, byService, attributes)).ToResult(NodeAgentResponse.Of);
+        return (await agents.RebootAsync(node.Key, body.Value.Times, meta, byService, attributes)).ToResult(NodeAgentResponse.Of);
     }
 
     private static async Task<ControlResult<IndexResponse>> RemoveAsync(NodeId node, NodeAgents agents) =>

@@ -12,7 +12,7 @@ namespace NomadNodes.Emulator.Nodes;
 /// <param name="Boot">The times of the boot that the body has.</param>
 /// <param name="Meta">The new static metadata, or null to keep it.</param>
 /// <param name="ExtraAttributes">The attributes that are added or changed, or null.</param>
-/// <param name="ByService">True if the tested service has ordered the reboot, and false if it is the test's own trouble.</param>
+/// <param name="ByService">False if the reboot is the test's own failure. Otherwise, the tested service has ordered it.</param>
 internal sealed record RebootRequest(
     BootMembers Boot, IReadOnlyDictionary<string, string>? Meta, IReadOnlyDictionary<string, string>? ExtraAttributes, bool? ByService)
     : IControlRequest<RebootRequest>
@@ -28,8 +28,8 @@ internal sealed record RebootRequest(
             : CheckedJson.Parse(body, errors, Read);
 
     /// <summary>Gets the times of the boot. A missing one is zero, except for the JoinAfter of a reboot that the service orders.</summary>
-    public BootTimes Times(MachineOrders orders) =>
-        new(Boot.JoinAfter ?? (orders.ByService(ByService) is true ? ServiceReboot : TimeSpan.Zero), Boot.ReadyAfter ?? TimeSpan.Zero);
+    public BootTimes Times =>
+        new(Boot.JoinAfter ?? (ByService is false ? TimeSpan.Zero : ServiceReboot), Boot.ReadyAfter ?? TimeSpan.Zero);
 
     private static RebootRequest? Read(JsonElement root, DocumentErrors errors)
     {

@@ -5,7 +5,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Emulator.Nodes;
 
 /// <summary>The body of PUT /_emulator/node/:id/terminate.</summary>
-/// <param name="ByService">True if the tested service has ordered the end, and false if it is the test's own trouble.</param>
+/// <param name="ByService">False if the end is the test's own failure. Otherwise, the tested service has ordered it.</param>
 internal sealed record TerminateRequest(bool? ByService) : IControlRequest<TerminateRequest>
 {
     public static TerminateRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>

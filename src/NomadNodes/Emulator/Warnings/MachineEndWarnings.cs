@@ -9,45 +9,26 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>
-/// Warns of a service that turns off a busy machine. If the call does not say who has ordered the end, the requests that clients have
-/// sent for the node decide. This type is thread-safe.
+/// Warns of a service that turns off a busy machine. The requests that clients have sent for the node select the advice. This type is
+/// thread-safe.
 /// </summary>
 internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents) : IDetector, IStatefulService
 {
     private const string DrainFirst = $"Drain the node, and terminate its machine only when {NodeText.AllocationsHaveEnded}";
     private const string CheckLastDrain = "Check that LastDrain.Status is complete, because a canceled drain leaves allocations running. ";
-    private const string IfIntended = " If the test itself terminates the machine, send ByService: false.";
 
     private readonly Lock _lock = new();
     private Dictionary<UuidKey, ClientRequests> _requests = [];
 
-    // The last end of each machine that was busy then. An entry counts only while its machine is off.
-    private Dictionary<UuidKey, BusyEnd> _ends = [];
+    // The machines that were busy when the service last ended them. An entry counts only while its machine is off.
+    private HashSet<UuidKey> _blamed = [];
 
     /// <summary>Gets whether a machine is off because the service has ended it while it was busy.</summary>
     public bool IsBlamedOnService(UuidKey id)
     {
         lock (_lock)
         {
-            return EndOf(id) is { IsBlamed: true };
-        }
-    }
-
-    /// <summary>Gets whether the service has ordered the end of a machine that is about to turn off.</summary>
-    public bool IsOfService(MachineEnd end)
-    {
-        lock (_lock)
-        {
-            return end.ByService ?? RequestsOf(end.Id) is { OpenDrain: not null } or { FailedDrain: not null };
-        }
-    }
-
-    /// <summary>A client that has made a node ineligible, and purges it before it is down, knows of its end and has ordered it.</summary>
-    public bool IsBlamedByPurge(Node node)
-    {
-        lock (_lock)
-        {
-            return node.Status == NodeStatus.Ready && EndOf(UuidKey.Of(node.ID)) is { IsBlamed: false, WasMadeIneligible: true };
+            return _blamed.Contains(id) && agents.Of(id).IsOff;
         }
     }
 
@@ -89,7 +70,8 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
                 }
                 else if (before is not null)
                 {
-                    OnNodeRemoved(request, before);
+                    _requests.Remove(UuidKey.Of(before.ID));
+                    _blamed.Remove(UuidKey.Of(before.ID));
                 }
             }
         }
@@ -99,23 +81,19 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
     {
         lock (_lock)
         {
-            _ends.Remove(end.Id);
-            if (!end.IsBusy || end.ByService is false)
+            if (end is not { IsBusy: true, IsOfService: true })
             {
+                _blamed.Remove(end.Id);
                 return;
             }
 
-            var (sent, work) = (RequestsOf(end.Id), NodeText.Of(end.Running));
-            var isBlamed = IsOfService(end);
-            _ends[end.Id] = new BusyEnd(work, isBlamed, sent.MadeIneligible);
-            if (isBlamed)
-            {
-                var (moment, request, advice) = Describe(end.Node, sent);
-                Report($"off {moment}", new Mistake(
-                    $"The machine of {NodeText.NameOf(end.Node)} was turned off {moment}, while it ran {work}.",
-                    request,
-                    end.ByService is null ? advice + IfIntended : advice));
-            }
+            _blamed.Add(end.Id);
+            var (moment, request, advice) = Describe(end.Node, RequestsOf(end.Id));
+            warnings.Report(WarningKind.RemovedWhileRunning, $"off {moment}", (end, moment, request, advice), static seen => new Mistake(
+                $"The machine of {NodeText.NameOf(seen.end.Node)} was turned off {seen.moment}, "
+                    + $"while it ran {NodeText.Of(seen.end.Running)}.",
+                seen.request,
+                NodeText.AdviceFor(seen.end, seen.advice)));
         }
     }
 
@@ -123,7 +101,7 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
     {
         lock (_lock)
         {
-            return new SavedEnds(new(_requests), new(_ends));
+            return new SavedEnds(new(_requests), [.. _blamed]);
         }
     }
 
@@ -134,9 +112,9 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         {
             _requests = new(saved?.Requests ?? []);
             // Machines do not notice a restore as Nomad.
-            _ends = replacement.Kind is ReplacementKind.RestoreAsNomad
-                ? new(_ends.Where(end => agents.Of(end.Key).IsOff))
-                : new(saved?.Ends ?? []);
+            _blamed = replacement.Kind is ReplacementKind.RestoreAsNomad
+                ? [.. _blamed.Where(id => agents.Of(id).IsOff)]
+                : [.. saved?.Blamed ?? []];
         }
     }
 
@@ -168,8 +146,6 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         && (sent.EndedDrain is not null || (node.SchedulingEligibility == NodeEligibility.Ineligible && !sent.MadeIneligible));
 
     private ClientRequests RequestsOf(UuidKey id) => _requests.GetValueOrDefault(id, ClientRequests.None);
-
-    private BusyEnd? EndOf(UuidKey id) => agents.Of(id).IsOff ? _ends.GetValueOrDefault(id) : null;
 
     /// <param name="request">The request of a client that has changed the node, or null.</param>
     private void OnNodeChanged(WriteCause? request, Node before, Node after)
@@ -203,25 +179,6 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         }
     }
 
-    private void OnNodeRemoved(WriteCause? purge, Node node)
-    {
-        var id = UuidKey.Of(node.ID);
-        if (purge is not null && IsBlamedByPurge(node) && EndOf(id) is { } end)
-        {
-            var cause = FollowsCancellation(node, RequestsOf(id)) ? CheckLastDrain : "An ineligible node keeps its allocations. ";
-            Report("off and purged", new Mistake(
-                $"The node {NodeText.NameOf(node)} was made ineligible, turned off while it ran {end.Work}, and purged.",
-                RequestText.Of(purge),
-                cause + DrainFirst + IfIntended));
-        }
-
-        _requests.Remove(id);
-        _ends.Remove(id);
-    }
-
-    private void Report(string subject, Mistake mistake) =>
-        warnings.Report(WarningKind.RemovedWhileRunning, subject, mistake, static mistake => mistake);
-
     /// <param name="OpenDrain">The last request for the open drain, or null.</param>
     /// <param name="FailedDrain">The last drain request if it has had no effect, or null.</param>
     /// <param name="EndedDrain">The last request for the drain that has ended, until the node becomes ineligible again.</param>
@@ -230,7 +187,5 @@ internal sealed class MachineEndWarnings(ClusterWarnings warnings, StateStore st
         public static ClientRequests None { get; } = new(null, null, null, false);
     }
 
-    private sealed record BusyEnd(string Work, bool IsBlamed, bool WasMadeIneligible);
-
-    private sealed record SavedEnds(Dictionary<UuidKey, ClientRequests> Requests, Dictionary<UuidKey, BusyEnd> Ends);
+    private sealed record SavedEnds(Dictionary<UuidKey, ClientRequests> Requests, List<UuidKey> Blamed);
 }

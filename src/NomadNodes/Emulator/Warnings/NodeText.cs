@@ -1,4 +1,5 @@
 using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Nodes;
 using NomadNodes.Model;
 
 namespace NomadNodes.Emulator.Warnings;
@@ -16,6 +17,11 @@ internal static class NodeText
     private const int MaxJobsShown = 3;
 
     public static string NameOf(Node node) => NamedCondition.Shorten(node.Name);
+
+    /// <summary>Adds how a test marks its own failure, if the call that has ended the machine does not say who has ordered it.</summary>
+    public static string AdviceFor(MachineEnd end, string advice) => end.ByService is null
+        ? $"{advice} If the test itself turns the machine off to inject a failure, send ByService: false with that call."
+        : advice;
 
     public static string Of(List<Allocation> allocs)
     {

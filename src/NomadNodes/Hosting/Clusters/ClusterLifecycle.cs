@@ -18,7 +18,6 @@ namespace NomadNodes.Hosting;
 
 /// <summary>Starts and stops the parts of a cluster that act without a request.</summary>
 internal sealed partial class ClusterLifecycle(
-    MachineOrders orders,
     ClusterOptions options,
     StateOpener opener,
     StateStore store,
@@ -129,7 +128,7 @@ internal sealed partial class ClusterLifecycle(
         var (state, id) = (store.Current, UuidKey.Of(node.ID));
         if (state.Nodes.Find(id) is { } saved)
         {
-            var end = MachineEnd.Of(saved.Record, agents.Of(id), state, orders.ByService(byService));
+            var end = MachineEnd.Of(saved.Record, agents.Of(id), state, byService);
             detectors.OnTurningOff(end);
             failed.Notify(history, end, static (observer, seen) => observer.OnTurningOff(seen));
         }

@@ -9,7 +9,6 @@ using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.History;
 using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Journal;
-using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Emulator.Requests;
 using NomadNodes.Emulator.Seeding;
@@ -33,7 +32,6 @@ internal static class ClusterSetup
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
         .AddSingleton(server.Sweep)
-        .AddSingleton(new MachineOrders(server.MachinesEndByService))
         .AddSingleton(new WarningLists(server.Warnings, server.Hints, server.NotImplemented))
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -10,7 +11,6 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     private const string NoDrain = "was turned off without a drain";
     private const string Failed = "after its drain request had failed";
     private const string Canceled = "was turned off after its drain was canceled";
-    private const string Purged = "was made ineligible, turned off while it ran 2 allocation(s) of web, and purged";
     private const long Hour = 3_600_000_000_000;
 
     [Theory]
@@ -25,7 +25,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("drain reboot 1m", InDrain)]
     [InlineData("drain long-reboot 1m", InDrain)]
     [InlineData("drain save cancel restore terminate", InDrain)]
-    [InlineData("terminate restart 30s drain terminate", InDrain)]
+    [InlineData("terminate:false restart 30s drain terminate", InDrain)]
     [InlineData("drain silence terminate:true 1m", InDrain)]
     [InlineData("silence drain hear silence terminate", InDrain)]
     [InlineData("drain silence save cancel restore terminate", InDrain)]
@@ -40,9 +40,14 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("drain cancel 5m cordon terminate:true", NoDrain)]
     [InlineData("drain cancel failed-drain terminate:true", Failed)]
     [InlineData("drain test-cancel-ineligible terminate purge", "Check that LastDrain.Status is complete")]
-    [InlineData("cordon terminate purge", Purged)]
-    [InlineData("cordon terminate save 1m restore purge", Purged)]
-    [InlineData("cordon save terminate restore-as-nomad purge", Purged)]
+    [InlineData("terminate", NoDrain)]
+    [InlineData("reboot", NoDrain)]
+    [InlineData("cordon terminate purge", NoDrain)]
+    [InlineData("cordon terminate save 1m restore purge", NoDrain)]
+    [InlineData("cordon save terminate restore-as-nomad purge", NoDrain)]
+    [InlineData("save failed-drain restore terminate", NoDrain)]
+    [InlineData("failed-drain drain cancel terminate purge", Canceled)]
+    [InlineData("test-drain terminate 1m", InDrain)]
     public async Task EndOfABusyMachine_IsReportedOnce(string steps, string text)
     {
         await PlayAsync(steps);
@@ -57,8 +62,6 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [Theory]
     [InlineData("drain 5m terminate:true purge")]
     [InlineData("failed-drain drain 5m terminate purge")]
-    [InlineData("failed-drain drain cancel terminate purge")]
-    [InlineData("save failed-drain restore terminate")]
     [InlineData("drain terminate:false 1m purge")]
     [InlineData("drain terminate:false terminate:true purge")]
     [InlineData("failed-drain reboot:false")]
@@ -70,13 +73,11 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("silence terminate:true 1m")]
     [InlineData("drain silence cancel drain terminate:true")]
     [InlineData("save drain silence restore-as-nomad terminate:true")]
-    [InlineData("terminate purge")]
-    [InlineData("terminate drain purge")]
-    [InlineData("long-reboot drain 1m")]
-    [InlineData("test-drain terminate 1m")]
-    [InlineData("test-cordon terminate purge")]
-    [InlineData("cordon terminate test-purge")]
-    [InlineData("cordon terminate 1m purge")]
+    [InlineData("terminate:false drain purge")]
+    [InlineData("long-reboot:false drain 1m")]
+    [InlineData("terminate:false reboot")]
+    [InlineData("remove 1m")]
+    [InlineData("scale-down 1m")]
     public async Task OtherEnd_HasNoWarningAndNoHint(string steps)
     {
         await PlayAsync(steps);
@@ -123,7 +124,9 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
         await PlayAsync(steps);
 
         Assert.Empty(await WarningsAsync());
-        Assert.Equal("ended-while-stopping", Assert.Single(await HintsAsync()).Kind);
+        var hint = Assert.Single(await HintsAsync());
+        Assert.Equal("ended-while-stopping", hint.Kind);
+        Assert.Equal(!steps.Contains(":true", StringComparison.Ordinal), hint.Text.Contains("ByService: false", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -148,7 +151,9 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("reboot:true drain 5m purge", false)]
     [InlineData("drain terminate:true 5m purge", false)]
     [InlineData("cordon terminate force 1s purge", false)]
-    [InlineData("terminate drain 5m purge", true)]
+    [InlineData("terminate drain 5m purge", false)]
+    [InlineData("drain terminate 5m purge", false)]
+    [InlineData("terminate:false drain 5m purge", true)]
     [InlineData("terminate:false drain 5m terminate:true purge", true)]
     [InlineData("reboot:true 1m drain 5m terminate:true purge", true)]
     [InlineData("drain 5m terminate:true drain 1m purge", true)]
@@ -178,6 +183,18 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
         Assert.Matches("^ByService: .*true or false", Assert.Single(errors));
     }
 
+    [Theory]
+    [InlineData("null", 60)]
+    [InlineData("true", 60)]
+    [InlineData("false", 0)]
+    public async Task RebootWithoutATime_TakesAMinute_UnlessItIsTheTests(string byService, int seconds)
+    {
+        var agent = await Server.SendOkAsync("PUT", $"/_emulator/node/{Nodes[0]}/reboot", $$"""{"ByService": {{byService}}}""");
+
+        var start = new ClockSettings().Start;
+        Assert.Equal(start.AddSeconds(seconds), agent.TryGetProperty("JoinsAt", out var joins) ? joins.GetDateTimeOffset() : start);
+    }
+
     [Fact]
     public async Task SilenceThatBeganInTheDrain_IsReported_WhenTheNodeGoesDown()
     {
@@ -198,7 +215,7 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
     [InlineData("save terminate:true restore", 6, 4)]
     [InlineData("save terminate:true 5m restore-as-nomad", 4, 4)]
     [InlineData("terminate:false 5s", 6, 6)]
-    [InlineData("terminate 5s", 6, 6)]
+    [InlineData("terminate 5s", 4, 4)]
     [InlineData("silence terminate:true 5s", 6, 6)]
     public async Task Work_StopsAtOnce_IfTheServiceEndsItsMachine(string steps, int running, int lowest)
     {
@@ -264,6 +281,8 @@ public sealed class MachineEndTests() : WarningTest(useJobTimes: true)
             "purge" => Server.SendOkAsync("PUT", node + "/purge"),
             "silence" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": true}"""),
             "hear" => Server.SendOkAsync("PUT", agent + "/silence", """{"Silent": false}"""),
+            "remove" => Server.SendOkAsync("DELETE", agent),
+            "scale-down" => Server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 0}"""),
             "clear" => Server.SendOkAsync("DELETE", "/_emulator/history"),
             "terminate" => Server.SendOkAsync("PUT", agent + "/terminate", $$"""{"ByService": {{byService}}}"""),
             "restart" => RebootAsync("0s"),
