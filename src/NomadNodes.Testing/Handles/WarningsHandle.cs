@@ -39,7 +39,7 @@ public sealed class WarningsHandle
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
     public Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
         _link.CheckAsync(
-            $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}{(hints ? "&hints=true" : "")}", cancellationToken);
+            $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}&hints={hints}", cancellationToken);
 
     private sealed record WarningsResponse(IReadOnlyList<NomadWarning> Warnings, IReadOnlyList<NomadWarning> Hints);
 }

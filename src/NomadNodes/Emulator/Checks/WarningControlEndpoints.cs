@@ -17,7 +17,7 @@ internal static class WarningControlEndpoints
     public static void MapWarnings(this RouteGroupBuilder control)
     {
         control.MapGet("/warnings", Read).Describe(() => WarningDocs.Read);
-        control.MapGet("/warnings/check", Check).Describe(() => WarningDocs.Check);
+        control.MapGet("/warnings/check", Check).SelectsByQuery().Describe(() => WarningDocs.Check);
     }
 
     private static ControlResult<WarningsView> Read(ClusterWarnings warnings) => WarningsView.Of(warnings);
@@ -28,7 +28,7 @@ internal static class WarningControlEndpoints
         var allowed = request.Query[Allow].SelectMany(kinds => kinds!.Split(',', StringSplitOptions.RemoveEmptyEntries)).ToList();
         List<string> errors =
             [.. allowed.Except(WarningKind.Allowable).Select(kind => Suggestion.NotOneOf(Allow, kind, WarningKind.Allowable))];
-        var checksHints = false;
+        var checksHints = true;
         if (request.Query.TryGetValue(Hints, out var sent) && !bool.TryParse(sent, out checksHints))
         {
             errors.Add($"{Hints}: '{PrintableText.Escape(sent.ToString())}' is not true or false.");
@@ -60,7 +60,7 @@ internal static class WarningControlEndpoints
 /// <summary>The response of GET /_emulator/warnings.</summary>
 /// <param name="Warnings">The warnings, oldest first.</param>
 /// <param name="Dropped">The number of mistakes that are not listed, because their kind already has ten warnings.</param>
-/// <param name="Hints">The likely mistakes, oldest first. They fail a check only on request.</param>
+/// <param name="Hints">The likely mistakes, oldest first.</param>
 /// <param name="DroppedHints">The same as Dropped, for the hints.</param>
 /// <param name="NotImplemented">The methods and routes that got status 501 where a real cluster has a response. They fail no check.</param>
 internal sealed record WarningsView(

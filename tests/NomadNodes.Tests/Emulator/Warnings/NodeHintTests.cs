@@ -60,21 +60,21 @@ public sealed class NodeHintTests() : WarningTest(useJobTimes: true)
     [InlineData("drain 63s terminate terminate", 1)]
     [InlineData("force 3s save restore terminate", 1)]
     [InlineData("force 2m terminate", 0)]
-    [InlineData("test-force 3s terminate", 0)]
+    [InlineData("test-force 3s terminate", 1)]
     [InlineData("silence force 3s terminate", 0)]
     [InlineData("terminate force 3s", 0)]
     public Task EndedWhileStopping_NeedsTasksThatStillStop(string steps, long count) => CheckAsync("ended-while-stopping", steps, count);
 
     [Fact]
-    public async Task Hint_FailsTheCheck_OnlyOnRequest_AndStaysInTheListOfTheServer()
+    public async Task Hint_FailsTheCheck_UnlessItIsLeftOut_AndStaysInTheListOfTheServer()
     {
         await CheckAsync("left-ineligible", "drain cancel", 1);
 
-        await Server.SendOkAsync("GET", Check);
         await Server.SendOkAsync("GET", $"{Check}?hints=false");
-        await Server.SendOkAsync("GET", $"{Check}?hints=true&allow=left-ineligible");
+        await Server.SendOkAsync("GET", $"{Check}?allow=left-ineligible");
+        await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", $"{Check}?hints=true");
         Assert.Collection(
-            await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", $"{Check}?hints=true"),
+            await Server.ErrorsAsync(HttpStatusCode.ExpectationFailed, "GET", Check),
             line => Assert.Equal("Expected no warnings and no hints, but found 1:", line),
             line => Assert.Matches($"^left-ineligible: The drain of .* First request: PUT /v1/node/{Nodes[0]}/drain. Send MarkE", line));
         Assert.Empty(Log);

@@ -72,7 +72,7 @@ public sealed class WarningControlTests : WarningTest
 
         Assert.Equal(
             [
-                "Expected no warnings, but found 1:",
+                "Expected no warnings and no hints, but found 1:",
                 "ignored-parameter (2 times): Nomad ignores the parameter 'per-page'. "
                     + $"First request: GET {Mistake}. Did you mean per_page?",
             ],
@@ -84,6 +84,7 @@ public sealed class WarningControlTests : WarningTest
     [InlineData("allow=busyloop", "Did you mean busy-loop?")]
     [InlineData("alow=busy-loop", "alow: is not a known parameter. Did you mean allow? The parameters are allow, hints.")]
     [InlineData("except=busy-loop", "except: is not a known parameter. The parameters are allow, hints.")]
+    [InlineData("namespace=team", "namespace: is not a known parameter. The parameters are allow, hints.")]
     [InlineData("hints=yes", "hints: 'yes' is not true or false.")]
     public async Task Check_RejectsUnknownNames(string query, string error) => Assert.EndsWith(
         error, Assert.Single(await Server.ErrorsAsync(HttpStatusCode.BadRequest, "GET", $"{Check}?{query}")), StringComparison.Ordinal);
