@@ -1,22 +1,22 @@
-using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Warns of drains and removals of nodes that end running work. This type is thread-safe.</summary>
-internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings)
+internal sealed class DrainWarnings(
+    ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings, CurrentMode mode)
     : IDetector, IStatefulService
 {
     private readonly Lock _lock = new();
 
-    // The last request of a client for each open drain, by the ID of the node.
-    private Dictionary<string, WriteCause> _drains = [];
+    // The open drains of clients, by the ID of the node.
+    private Dictionary<string, ClientDrain> _drains = [];
 
     public void OnWritten(WriteRecord write)
     {
@@ -28,6 +28,12 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
                 {
                     OnNodeChanged(write, before, edit.After);
                 }
+            }
+
+            // A request can move allocations without waiting for any health, so only the drainer's own writes count.
+            if (_drains.Count > 0 && write.Request is null && !mode.UseJobTimes && mode.Value.Simulation is SimulationMode.Auto)
+            {
+                NoteMoves(write);
             }
         }
     }
@@ -45,7 +51,18 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
     {
         lock (_lock)
         {
-            _drains = new(replacement.Saved.Find<SavedDrains>()?.Requests ?? []);
+            _drains = new(replacement.Saved.Find<SavedDrains>()?.Drains ?? []);
+        }
+    }
+
+    private void NoteMoves(WriteRecord write)
+    {
+        foreach (var alloc in DrainMoves.In(write))
+        {
+            if (_drains.TryGetValue(alloc.NodeID, out var drain))
+            {
+                _drains[alloc.NodeID] = drain with { Moves = drain.Moves.With(alloc, write) };
+            }
         }
     }
 
@@ -60,7 +77,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
         {
             warnings.Report(WarningKind.RemovedWhileRunning, "down", (before, drain), static seen => new Mistake(
                 $"The node {NodeText.NameOf(seen.before)} went down during its drain.",
-                seen.drain is null ? null : RequestText.Of(seen.drain),
+                seen.drain is null ? null : RequestText.Of(seen.drain.Request),
                 $"Stop a machine only when its DrainStrategy is null, and {NodeText.AllocationsHaveEnded} "
                     + "If the test arranges this failure, let it call terminate with ByService: false."));
         }
@@ -76,7 +93,7 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
 
         if (after?.DrainStrategy is not null && write.Request is { } request && IsOfClient(request))
         {
-            _drains[before.ID] = request;
+            _drains[before.ID] = new ClientDrain(request, drain?.Moves ?? DrainMoves.None);
         }
         else
         {
@@ -119,21 +136,36 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
     }
 
     // Only a deadline moves allocations of services in the write that ends their drain.
-    private void CheckEnd(WriteRecord write, Node node, DrainStrategy strategy, WriteCause drain)
+    private void CheckEnd(WriteRecord write, Node node, DrainStrategy strategy, ClientDrain drain)
     {
-        var stopped = write.Allocs
-            .Where(edit => edit is { Before: { IsTerminal: false, IsMigrating: false }, After.IsMigrating: true })
-            .Select(edit => edit.After!)
-            .Where(alloc => alloc.NodeID == node.ID && alloc.Job?.Type == JobType.Service && !DrainPlanner.StopsLast(alloc.Job))
-            .Where(alloc => ClutterMarks.KindOf(alloc.Job) is null)
-            .ToList();
+        var stopped = DrainMoves.In(write).Where(alloc => alloc.NodeID == node.ID).ToList();
         if (stopped.Count > 0)
         {
             warnings.Report(WarningKind.ForcedDrain, subject: "", (node, stopped, strategy, drain), static seen => new Mistake(
                 $"The drain of {NodeText.NameOf(seen.node)} reached its deadline of {GoDuration.Format(seen.strategy.Deadline)}, "
                     + $"which stopped {NodeText.Of(seen.stopped)} without waiting for replacements.",
-                RequestText.Of(seen.drain),
+                RequestText.Of(seen.drain.Request),
                 "Make room for the allocations before the drain, or send a longer Deadline. To force a drain, send -1."));
+        }
+        else if (node.LastDrain?.Status == DrainStatus.Complete)
+        {
+            CheckRealTime(node, strategy, drain);
+        }
+    }
+
+    private void CheckRealTime(Node node, DrainStrategy strategy, ClientDrain drain)
+    {
+        // An update of the drain moves its deadline, and keeps its start.
+        var allowed = strategy.ForceDeadline.ToDateTimeOffset() - strategy.StartedAt.ToDateTimeOffset();
+        var (moved, needed) = drain.Moves.Slowest(store.Current, strategy.StartedAt);
+        if (needed / TimeSpan.NanosecondsPerTick > allowed.Ticks)
+        {
+            warnings.Report(WarningKind.ForcedDrain, subject: "quick", (node, moved, needed, allowed, drain), static seen => new Mistake(
+                $"The drain of {NodeText.NameOf(seen.node)} moved {NodeText.Of(seen.moved)} within its deadline of "
+                    + $"{DurationText.Of(seen.allowed)} only because the clients are quick. With the max_parallel and min_healthy_time "
+                    + $"of that job, real clients need more than {GoDuration.Format(seen.needed)}, so the deadline stops allocations.",
+                RequestText.Of(seen.drain.Request),
+                "Send a longer Deadline. To force a drain, send -1."));
         }
     }
 
@@ -141,5 +173,8 @@ internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, 
     private bool IsOfClient(WriteCause request) =>
         request.Path.StartsWith("/v1/node/", StringComparison.Ordinal) && (request.Sequence is not null || settings.Journal.Capacity == 0);
 
-    private sealed record SavedDrains(Dictionary<string, WriteCause> Requests);
+    /// <param name="Request">The last request for the drain.</param>
+    private sealed record ClientDrain(WriteCause Request, DrainMoves Moves);
+
+    private sealed record SavedDrains(Dictionary<string, ClientDrain> Drains);
 }
