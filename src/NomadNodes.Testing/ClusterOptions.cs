@@ -36,6 +36,12 @@ public sealed class ClusterOptions
     /// </summary>
     public int? Port { get; set; }
 
+    /// <summary>
+    /// Gets or sets the number of open connections from one address to the cluster's <see cref="Port"/> after which the next one gets
+    /// status 429, or 0 for no limit. Nomad's default is 100.
+    /// </summary>
+    public int? MaxConnectionsPerClient { get; set; }
+
     /// <summary>Gets or sets how the cluster's time passes.</summary>
     public ClockMode? Clock { get; set; }
 

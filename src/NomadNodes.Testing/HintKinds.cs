@@ -1,6 +1,6 @@
 namespace NomadNodes.Testing;
 
-/// <summary>The kinds of the likely mistakes that <see cref="NomadServer.Warnings"/> reports. They fail a check only on request.</summary>
+/// <summary>The kinds of the likely mistakes that <see cref="NomadServer.Warnings"/> reports.</summary>
 public static class HintKinds
 {
     /// <summary>The service closes blocking queries again and again, long before their wait. Its timeout is too short.</summary>
@@ -21,6 +21,12 @@ public static class HintKinds
     /// <summary>The service has purged a node whose machine still runs. On a real cluster, the node registers again.</summary>
     public const string PurgedWhileAlive = "purged-while-alive";
 
-    /// <summary>A machine was ended after a forced or expired drain of the service, while its tasks still stopped.</summary>
+    /// <summary>A machine was ended after a forced or expired drain, while its tasks still stopped.</summary>
     public const string EndedWhileStopping = "ended-while-stopping";
+
+    /// <summary>
+    /// The result depends on a setting that the test has not stated: <see cref="NomadServerOptions.Edition"/> or
+    /// <see cref="NomadServerOptions.MaxConnectionsPerClient"/>.
+    /// </summary>
+    public const string UnstatedSetting = "unstated-setting";
 }

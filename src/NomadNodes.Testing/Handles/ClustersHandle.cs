@@ -82,6 +82,11 @@ public sealed class ClustersHandle
             body["Port"] = options.Port;
         }
 
+        if (options.MaxConnectionsPerClient is not null)
+        {
+            body["MaxConnectionsPerClient"] = options.MaxConnectionsPerClient;
+        }
+
         var clock = new JsonObject();
         if (options.Clock is not null)
         {

@@ -38,10 +38,15 @@ internal sealed class JobWriteService(StateStore store, Func<Guid> newId, Server
             }
 
             var known = write.Jobs.Find(new JobKey(registration.Job.Namespace, registration.Job.ID));
-            return (JobRegistrationRules.CheckIndex(registration.EnforcedIndex, known)
-                ?? JobRegistrationRules.CheckKind(registration.Job, known)) is { } conflict
-                ? conflict
-                : JobRegistration.Register(write, registration.LimitSubmission(capabilities.Limits.MaxSourceBytes), known, NewId());
+            if ((JobRegistrationRules.CheckIndex(registration.EnforcedIndex, known)
+                ?? JobRegistrationRules.CheckKind(registration.Job, known)) is { } conflict)
+            {
+                return conflict;
+            }
+
+            write.EnterpriseFeature =
+                JobValidation.CommunityErrors(registration.Job).Count == 0 ? null : "a job with multiregion, schedule or numa";
+            return JobRegistration.Register(write, registration.LimitSubmission(capabilities.Limits.MaxSourceBytes), known, NewId());
         });
 
     /// <summary>

@@ -22,6 +22,7 @@ internal sealed class NamespaceWriteService(StateStore store, CurrentMode mode, 
             return NamespaceErrors.NoQuota(request.Name, request.Quota);
         }
 
+        write.EnterpriseFeature = request.NodePoolConfiguration is null ? null : "a namespace with a NodePoolConfiguration";
         var known = write.Namespaces.Find(new TextKey(request.Name));
         write.Namespaces.Put(NamespaceRules.Read(request) with { CreateIndex = known?.CreateIndex ?? index, ModifyIndex = index }, index);
         return index;

@@ -19,6 +19,7 @@ internal sealed class NodePoolWriteService(StateStore store, CurrentMode mode, S
             }
 
             var index = write.NextIndex();
+            write.EnterpriseFeature = pool.SchedulerConfiguration is null ? null : "a pool with a SchedulerConfiguration";
             Put(write, pool, index);
             return index;
         });

@@ -7,6 +7,8 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
 {
     public EmulatedVersion Version { get; init; } = EmulatedVersion.Default;
 
+    public bool IsEditionStated { get; init; }
+
     /// <summary>Gets the option as it was stated. <see cref="CurrentMode.UseJobTimes"/> has its effect.</summary>
     public bool? UseJobTimes { get; init; }
 
@@ -15,6 +17,7 @@ internal sealed record ClusterMode(SimulationMode Simulation, Edition Edition, b
 
     public static ClusterMode From(ServerSettings settings) => new(settings.Simulation.Mode, settings.Edition, settings.Acl.Enabled)
     {
+        IsEditionStated = settings.GivenEdition is not null,
         Version = EmulatedVersion.Parse(settings.NomadVersion)!,
         UseJobTimes = settings.Simulation.UseJobTimes,
         Realistic = settings.Simulation.Realistic,

@@ -42,8 +42,14 @@ public sealed record ServerSettings
     /// </summary>
     public string Seed { get; init; } = "demo";
 
-    /// <summary>Gets the edition, which decides whether node pools accept a SchedulerConfiguration.</summary>
-    public Edition Edition { get; init; } = Edition.Enterprise;
+    /// <summary>
+    /// Gets the edition, which decides whether node pools accept a SchedulerConfiguration. If it is not set, it is Enterprise, and a write
+    /// that the community edition rejects gets a hint.
+    /// </summary>
+    public Edition Edition { get => GivenEdition ?? Edition.Enterprise; init => GivenEdition = value; }
+
+    /// <summary>Gets <see cref="Edition"/>, or null if it was not set.</summary>
+    internal Edition? GivenEdition { get; init; }
 
     /// <summary>
     /// Gets the version of Nomad that nodes, node pools and scheduling follow: <c>1.6</c>, <c>1.7</c>, <c>1.9</c>, <c>1.11</c>,
@@ -80,8 +86,14 @@ public sealed record HttpSettings
     /// <summary>Gets the maximum number of open connections.</summary>
     public long MaxConnections { get; init; } = 100_000;
 
-    /// <summary>Gets the number of open connections from one address after which the next one gets status 429, or 0 for no limit.</summary>
-    public long MaxConnectionsPerClient { get; init; }
+    /// <summary>
+    /// Gets the number of open connections from one address after which the next one gets status 429, or 0 for no limit. If it is not set,
+    /// there is no limit, and more than 100 open blocking queries of one address get a hint.
+    /// </summary>
+    public long MaxConnectionsPerClient { get => GivenMaxConnectionsPerClient ?? 0; init => GivenMaxConnectionsPerClient = value; }
+
+    /// <summary>Gets <see cref="MaxConnectionsPerClient"/>, or null if it was not set.</summary>
+    internal long? GivenMaxConnectionsPerClient { get; init; }
 
     public TlsSettings Tls { get; init; } = new();
 }

@@ -64,7 +64,7 @@ public static class SettingsBinder
                 Form = reader.Choice("Log:Form", defaults.Log.Form),
             },
             Seed = reader.Text("Seed", defaults.Seed),
-            Edition = reader.Choice("Edition", defaults.Edition),
+            GivenEdition = reader.ChoiceOrNull<Edition>("Edition"),
             NomadVersion = reader.Text("NomadVersion", "") is { Length: > 0 } emulated ? emulated : defaults.NomadVersion,
         };
         reader.RejectUnknownKeys();
@@ -77,7 +77,7 @@ public static class SettingsBinder
         Port = ToInt(reader.Number("Http:Port", defaults.Port)),
         MaxBodyBytes = reader.Number("Http:Limits:MaxBodyBytes", defaults.MaxBodyBytes),
         MaxConnections = reader.Number("Http:Limits:MaxConnections", defaults.MaxConnections),
-        MaxConnectionsPerClient = reader.Number("Http:Limits:MaxConnectionsPerClient", defaults.MaxConnectionsPerClient),
+        GivenMaxConnectionsPerClient = reader.NumberOrNull("Http:Limits:MaxConnectionsPerClient"),
         Tls = new TlsSettings
         {
             Directory = reader.Text("Http:Tls:Directory", defaults.Tls.Directory),

@@ -41,6 +41,9 @@ internal sealed class SettingsReader(IConfiguration configuration)
 
     public TimeSpan? DurationOrNull(string key) => string.IsNullOrEmpty(Value(key)) ? null : Duration(key, TimeSpan.Zero);
 
+    public T? ChoiceOrNull<T>(string key)
+        where T : struct, Enum => string.IsNullOrEmpty(Value(key)) ? null : Choice<T>(key, default);
+
     public double Fraction(string key, double fallback)
     {
         var text = Value(key);

@@ -12,7 +12,11 @@ internal sealed record WriteRecord(
     IReadOnlyList<RowEdit<Node>> Nodes,
     IReadOnlyList<RowEdit<NodePool>> Pools,
     IReadOnlyList<RowEdit<Job>> Jobs,
-    IReadOnlyList<RowEdit<Allocation>> Allocs);
+    IReadOnlyList<RowEdit<Allocation>> Allocs)
+{
+    /// <inheritdoc cref="WriteTransaction.EnterpriseFeature"/>
+    public string? EnterpriseFeature { get; init; }
+}
 
 /// <summary>One change of a row. A row that did not exist or was removed is null.</summary>
 /// <param name="Index">The index of the change, or 0 if it has not changed the index of the table.</param>

@@ -81,6 +81,9 @@ internal sealed class WriteTransaction
     /// <summary>Gets the time of the write, which is the same for the whole write.</summary>
     public Timestamp Now { get; private set; }
 
+    /// <summary>Gets or sets the part of the request for which the community edition rejects the write, or null.</summary>
+    public string? EnterpriseFeature { get; set; }
+
     /// <summary>Gets the writes of the batch that have ended.</summary>
     public List<WriteRecord> Writes { get; } = [];
 
@@ -112,6 +115,7 @@ internal sealed class WriteTransaction
     public void Begin()
     {
         Now = Timestamp.FromDateTimeOffset(Clock.GetUtcNow());
+        EnterpriseFeature = null;
         _indexAtCheckpoint = Index;
         foreach (var part in _parts)
         {
@@ -129,7 +133,10 @@ internal sealed class WriteTransaction
         EditsOf(Schemas.Nodes),
         EditsOf(Schemas.NodePools),
         EditsOf(Schemas.Jobs),
-        EditsOf(Schemas.Allocs)));
+        EditsOf(Schemas.Allocs))
+    {
+        EnterpriseFeature = EnterpriseFeature,
+    });
 
     /// <summary>Undoes everything since the beginning of the write. It is also for writes that are rejected late.</summary>
     public void Rollback()

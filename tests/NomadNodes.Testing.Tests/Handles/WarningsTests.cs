@@ -1,5 +1,7 @@
+using System.Net;
 using System.Net.Http.Json;
 using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
@@ -38,6 +40,51 @@ public sealed class WarningsTests
         await nomad.Warnings.ShouldBeEmptyAsync(allow: [HintKinds.PurgedWhileAlive]);
         var failure = await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.Warnings.ShouldBeEmptyAsync());
         Assert.Contains($"purged-while-alive: {hint.Text}", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task EditionAndLimit_GetAHint_UnlessTheOptionsStateThem(bool areStated)
+    {
+        await using var nomad = await NomadServer.StartAsync(options =>
+        {
+            if (areStated)
+            {
+                (options.Edition, options.MaxConnectionsPerClient) = (Edition.Enterprise, 0);
+            }
+        });
+        using var http = nomad.CreateClient();
+        using var stop = new CancellationTokenSource();
+
+        using var response = await http.PutAsJsonAsync("/v1/node/pools", new { Name = "shop", SchedulerConfiguration = new { } });
+        for (var count = 1; count <= 101; count++)
+        {
+            _ = http.GetAsync(new Uri($"/v1/node/pool/p{count}?index=1000", UriKind.Relative), stop.Token);
+            await nomad.Requests.WaitForAsync("WATCH", $"/v1/node/pool/p{count}");
+        }
+
+        var kinds = (await nomad.Warnings.ListHintsAsync()).Select(hint => hint.Kind);
+        await stop.CancelAsync();
+        Assert.Equal(areStated ? [] : [HintKinds.UnstatedSetting, HintKinds.UnstatedSetting], kinds);
+    }
+
+    [Fact]
+    public async Task LimitOfAnAdditionalCluster_AppliesToItsPortAlone()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        await using var limited = await nomad.Clusters.CreateAsync("limited", options => options.MaxConnectionsPerClient = 1);
+
+        Assert.Equal(HttpStatusCode.TooManyRequests, await StatusOfASecondClientAsync(limited));
+        Assert.Equal(HttpStatusCode.OK, await StatusOfASecondClientAsync(nomad));
+
+        static async Task<HttpStatusCode> StatusOfASecondClientAsync(NomadServer cluster)
+        {
+            using HttpClient first = cluster.CreateClient(), second = cluster.CreateClient();
+            await first.GetStringAsync(new Uri("/v1/nodes", UriKind.Relative));
+            using var response = await second.GetAsync(new Uri("/v1/nodes", UriKind.Relative));
+            return response.StatusCode;
+        }
     }
 
     [Fact]

@@ -36,7 +36,9 @@ internal static class WarningDocs
               Examples are a script that starts curl for each request, and a loop over many paths.
             * If a read asks to block, a pause must last at least 50 ms. A read asks to block if it has an `index` above 0, or both `index`
               and `wait`.
-            * A call of `POST /_emulator/clock/sleep` is a pause, unless your service closes it before its end.
+            * A call of `POST /_emulator/clock/sleep` is a pause, unless your service closes it before its end. In Python and
+              JavaScript, `nomad.sleep` sends it for any span that does not round to 0. Any other sleep of less than a millisecond, such as
+              Go's `time.Sleep(1000)`, is not a pause.
             * Each millisecond that passes on a manual clock is also a pause, unless it passes in a step that the repeated requests have
               caused.
             * After a step with `AllTimersFollow`, real time does not count as a pause before a retry.
@@ -55,6 +57,15 @@ internal static class WarningDocs
             * It does not report names that Nomad's own client sends, the fields of a response that your service sends back, or fields whose
               value is null.
 
+            **Rules of `forced-drain` with quick clients**
+
+            * If the clients do not use the times of jobs, a drain that completes also gets the warning if real clients cannot meet its
+              deadline. The allocations of a group move in batches of `max_parallel`, and each batch but the first waits for at least
+              `min_healthy_time`. The server warns if these waits alone are longer than the time from the start of the drain to its
+              deadline.
+            * Only the allocations count that the drain has moved from this node. A job that was changed or stopped meanwhile does not
+              count. So real clients can miss a deadline that gets no warning, for example if several nodes drain together.
+
             **Rules of `removed-while-running` for machines**
 
             * The server checks a machine at the moment of its `terminate` or `reboot`, and warns only if the machine is
@@ -63,10 +74,7 @@ internal static class WarningDocs
               The end of the drain also excuses it, unless the drain expires or is forced while the node is `disconnected`.
             * On a `disconnected` node, only the `unknown` allocations count that Nomad has not stopped, and whose replacement neither runs
               nor has finished. This also applies to the purge of such a node while its machine is on.
-            * If `ByService` is true, the server always warns about a busy machine. If it is false, the server never warns.
-            * Without `ByService`, the server warns if a drain that your service started is in progress, or if the last drain request of
-              your service had no effect. It also warns if your service made the node ineligible before the machine turned off, and purges
-              the node while it is still `ready`.
+            * The server warns about each busy machine, unless the call has `ByService` false.
 
             **Rules of the hints**
 
@@ -88,25 +96,28 @@ internal static class WarningDocs
               at least one second.
             * `purged-while-alive`: The purged node is neither down nor disconnected, its machine is not off, and its heartbeats have not
               been stopped.
-            * `ended-while-stopping`: A machine is terminated or rebooted after a drain that your service started. Allocations of service or
-              batch jobs that the drain has stopped are still running on it. If `ByService` is true, any drain counts. If it is false, there
-              is no hint.
+            * `ended-while-stopping`: A machine is terminated or rebooted after a drain, and allocations of service or batch jobs that the
+              drain has stopped are still running on it. If the call has `ByService` false, there is no hint.
+            * `unstated-setting`, for `Edition`: The server accepts a pool with a `SchedulerConfiguration`, a namespace with a
+              `NodePoolConfiguration`, or a job with `multiregion`, `schedule` or `numa` from your service.
+            * `unstated-setting`, for `Http:Limits:MaxConnectionsPerClient`: One address has more than 100 blocking queries open in the
+              cluster. Event streams do not count, and the queries to the address of each machine count separately.
             """,
     };
 
-    public static readonly EndpointDoc Check = new("Check that there are no warnings")
+    public static readonly EndpointDoc Check = new("Check that there are no warnings and no hints")
     {
-        Description = "The [check](checks.md#warnings) fails if there is a warning whose kind is not allowed, and its error has the "
-            + "message of each such warning. Hints fail the check only with `hints=true`.",
+        Description = "The [check](checks.md#warnings) fails if there is a warning or a hint whose kind is not allowed, and its error "
+            + "has the message of each.",
         Parameters =
         [
             ParameterDoc.Text("allow", "The kinds of warnings and hints that the test accepts, separated by commas.", "forced-drain"),
-            ParameterDoc.Switch("hints", "Whether hints fail the check, too. The default is false.", "true"),
+            ParameterDoc.Switch("hints", "Whether hints fail the check, too. The default is true.", "false"),
         ],
         Responses =
         [
-            ControlDocs.Response("There are no warnings, or only these allowed ones.", Warnings),
-            ControlDocs.Unmet("Expected no warnings, but found 1:"),
+            ControlDocs.Response("There are no warnings and hints, or only these allowed ones.", Warnings),
+            ControlDocs.Unmet("Expected no warnings and no hints, but found 1:"),
             ControlDocs.Invalid("allow: 'x' is not one of busy-loop, …"),
             ControlDocs.Rejected,
         ],

@@ -37,6 +37,8 @@ internal static class ClusterDocs
               `Waits` belongs in the `Clock`, whose `Now` is the start time of a manual clock. A reset of the cluster returns to these
               values.
             * A cluster with a manual or scaled clock is [realistic](clients.md#realistic-mode), unless `Realistic` is false.
+            * `MaxConnectionsPerClient` replaces the setting `Http:Limits:MaxConnectionsPerClient` for the cluster's `Port`. Without a
+              `Port`, it can only have the value of the server.
             * If the `Port` is in use, the call returns 409. Without a `Port`, the `Address` is `http://` followed by the `Host`.
             * The `Host` has the port at which you have reached the server, such as the published port of a container.
             * The header takes precedence over the host name, and a request that names an unknown cluster gets 404. The host name works with

@@ -19,6 +19,12 @@ internal static class ClusterErrors
     public static ApiError PortInUse(int port, string reason) =>
         new(409, $"Port: the server cannot listen on {port}: {reason}. Use another port, or 0 for any free one.");
 
+    public static ApiError LimitWithoutPort(long ofServer) =>
+        new(
+            400,
+            $"MaxConnectionsPerClient: a cluster without a Port has the value of the server, which is {ofServer}. "
+                + "Also set Port, such as to 0 for any free port.");
+
     public static ApiError OtherPort(string name, string other) =>
         new(
             400,

@@ -16,8 +16,14 @@ internal sealed class ClusterRequest : ModeRequest
     [Takes("a whole number, such as 0 for any free port")]
     public int? Port { get; set; }
 
+    [Takes("a whole number, such as 100, or 0 for no limit")]
+    public long? MaxConnectionsPerClient { get; set; }
+
     /// <summary>Creates the options. The request must be valid.</summary>
-    public NewClusterOptions ToOptions() => new(ToOverrides(), Clock?.ParsedMode, Clock?.Scale, Clock?.ParsedNow, Port, Clock?.ParsedWaits);
+    public NewClusterOptions ToOptions() => new(ToOverrides(), Clock?.ParsedMode, Clock?.Scale, Clock?.ParsedNow, Port, Clock?.ParsedWaits)
+    {
+        MaxConnectionsPerClient = MaxConnectionsPerClient,
+    };
 
     private sealed class Validator : ModeValidator<ClusterRequest>
     {
@@ -26,6 +32,9 @@ internal sealed class ClusterRequest : ModeRequest
             RuleFor(request => request.Port)
                 .Must(port => port is null or (>= 0 and <= 65535))
                 .WithMessage("Port: {PropertyValue} is not between 0 (any free port) and 65535.");
+            RuleFor(request => request.MaxConnectionsPerClient)
+                .Must(limit => limit is null or >= 0)
+                .WithMessage("MaxConnectionsPerClient: {PropertyValue} is negative. Use 1 or more, or 0 for no limit.");
             When(request => request.Clock is not null, () =>
             {
                 RuleFor(request => request.Clock!).SetValidator(ClockRequest.Rules).OverridePropertyName("Clock");

@@ -14,6 +14,7 @@ internal sealed record ModeOverrides(string? Seed = null, SimulationMode? Simula
 
     public ClusterMode ApplyTo(ClusterMode mode) => new(Simulation ?? mode.Simulation, Edition ?? mode.Edition, Acl ?? mode.Acl)
     {
+        IsEditionStated = Edition is not null || mode.IsEditionStated,
         Version = Version ?? mode.Version,
         UseJobTimes = UseJobTimes ?? mode.UseJobTimes,
         Realistic = Realistic ?? mode.Realistic,
@@ -35,12 +36,16 @@ internal sealed record NewClusterOptions(
     int? Port = null,
     ClockWaits? Waits = null)
 {
+    /// <summary>Gets the limit of connections from one address to the cluster's port.</summary>
+    public long? MaxConnectionsPerClient { get; init; }
+
     /// <summary>Creates the settings of the cluster, which is always in memory.</summary>
     public ServerSettings ApplyTo(ServerSettings server) => server with
     {
+        Http = server.Http with { GivenMaxConnectionsPerClient = MaxConnectionsPerClient ?? server.Http.GivenMaxConnectionsPerClient },
         Data = server.Data with { Directory = "" },
         Seed = Mode.Seed ?? server.Seed,
-        Edition = Mode.Edition ?? server.Edition,
+        GivenEdition = Mode.Edition ?? server.GivenEdition,
         NomadVersion = Mode.Version?.Text ?? server.NomadVersion,
         Acl = server.Acl with { Enabled = Mode.Acl ?? server.Acl.Enabled },
         Simulation = server.Simulation with

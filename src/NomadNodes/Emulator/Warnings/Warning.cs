@@ -46,7 +46,8 @@ internal static class HintKind
     public const string DeadlineMoved = "deadline-moved";
     public const string PurgedWhileAlive = "purged-while-alive";
     public const string EndedWhileStopping = "ended-while-stopping";
+    public const string UnstatedSetting = "unstated-setting";
 
     public static IReadOnlyList<string> All { get; } =
-        [AbandonedQuery, UnreadPage, StaleOwnWrite, LeftIneligible, DeadlineMoved, PurgedWhileAlive, EndedWhileStopping];
+        [AbandonedQuery, UnreadPage, StaleOwnWrite, LeftIneligible, DeadlineMoved, PurgedWhileAlive, EndedWhileStopping, UnstatedSetting];
 }

@@ -20,7 +20,9 @@ internal static class DetectorSetup
         .AddDetector<LeftIneligibleHints>()
         .AddDetector<MovedDeadlineHints>()
         .AddDetector<LivePurgeHints>()
-        .AddDetector<StoppingTaskHints>();
+        .AddDetector<StoppingTaskHints>()
+        .AddDetector<UnstatedEditionHints>()
+        .AddDetector<UnstatedLimitHints>();
 
     private static IServiceCollection AddDetector<T>(this IServiceCollection services)
         where T : class, IDetector

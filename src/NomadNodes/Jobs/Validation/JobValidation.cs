@@ -39,6 +39,17 @@ internal static class JobValidation
         return errors;
     }
 
+    /// <summary>Returns the errors that only the community edition has.</summary>
+    public static ValidationErrors CommunityErrors(Job job)
+    {
+        var errors = new ValidationErrors();
+        var tasks = (job.TaskGroups ?? []).SelectMany(group => group.Tasks ?? []).ToList();
+        errors.AddIf(job.Multiregion?.List("Regions") is { Count: > 0 }, "Multiregion jobs are unlicensed.");
+        errors.AddIf(tasks.Exists(task => task.Schedule is not null), "task schedules requires Nomad Enterprise");
+        errors.AddIf(tasks.Exists(task => task.Resources?.NUMA is not null), "numa scheduling requires Nomad Enterprise");
+        return errors;
+    }
+
     private static void AddOwn(ValidationErrors errors, Job job)
     {
         errors.AddIf(job.ID.Length == 0, "Missing job ID");
@@ -84,9 +95,7 @@ internal static class JobValidation
             "Vault \"default\" not enabled but used in the job");
         if (!capabilities.IsEnterprise())
         {
-            errors.AddIf(job.Multiregion?.List("Regions") is { Count: > 0 }, "Multiregion jobs are unlicensed.");
-            errors.AddIf(tasks.Exists(task => task.Schedule is not null), "task schedules requires Nomad Enterprise");
-            errors.AddIf(tasks.Exists(task => task.Resources?.NUMA is not null), "numa scheduling requires Nomad Enterprise");
+            errors.AddRange(CommunityErrors(job));
         }
 
         errors.AddIf(job.Payload is { Length: > 0 }, OnlyDispatched);
