@@ -24,6 +24,27 @@ public sealed partial class StartPageTests : IAsyncLifetime
         Assert.Equal((302, "/_emulator/ui/"), (response.Status, response.Header("Location")));
     }
 
+    [Theory]
+    [InlineData("/?cluster=sw", "/_emulator/ui/?cluster=sw")]
+    [InlineData("/?cluster=%0D%0A%C3%A4", "/_emulator/ui/?cluster=%0D%0A%C3%A4")]
+    [InlineData("/swagger", "/swagger/index.html")]
+    [InlineData("/swagger?cluster=sw", "/swagger/index.html?cluster=sw")]
+    [InlineData("/swagger/?cluster=sw", "/swagger/index.html?cluster=sw")]
+    public void Redirect_KeepsTheQuery(string target, string location)
+    {
+        var response = RawHttp.Exchange(_server.Address.Port, $"GET {target}", Browser);
+
+        Assert.Equal((302, location), (response.Status, response.Header("Location")));
+    }
+
+    [Fact]
+    public void LinkAtNomadsUi_KeepsTheQuery_AsText()
+    {
+        var page = RawHttp.Exchange(_server.Address.Port, "GET /ui/?cluster=sw&a=%22%3E", Browser);
+
+        Assert.Equal("/_emulator/ui/?cluster=sw&amp;a=%22%3E", Links().Match(page.Text).Groups[1].Value);
+    }
+
     [Fact]
     public async Task Browser_WithoutTheControlApi_GetsAPageWhoseLinksAllWork()
     {

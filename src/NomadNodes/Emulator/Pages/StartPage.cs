@@ -20,6 +20,9 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
     public static bool IsPageRequest(HttpRequest request) =>
         (HttpMethods.IsGet(request.Method) || HttpMethods.IsHead(request.Method)) && AcceptsHtml(request);
 
+    /// <summary>The address keeps the query, which can select a cluster.</summary>
+    public static string DashboardAddressFor(HttpRequest request) => $"{DashboardFile.Address}{QueryString.Create(request.Query)}";
+
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         if (settings.Control.Access is ControlAccess.Off)
@@ -28,7 +31,7 @@ internal sealed class StartPage(ServerSettings settings, CurrentMode mode) : IMi
         }
 
         context.Response.Headers.Vary = "Accept";
-        context.Response.Redirect(DashboardFile.Address);
+        context.Response.Redirect(DashboardAddressFor(context.Request));
         return Task.CompletedTask;
     }
 

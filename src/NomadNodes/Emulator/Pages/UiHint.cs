@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Settings;
@@ -10,7 +11,14 @@ namespace NomadNodes.Emulator.Pages;
 /// </summary>
 internal sealed class UiHint(ServerSettings settings) : IMiddleware
 {
-    private const string Page = $"""
+    public static bool IsBrowserAtUi(HttpContext context) =>
+        context.Request.Path.StartsWithSegments("/ui", StringComparison.Ordinal) && StartPage.IsPageRequest(context.Request);
+
+    public Task InvokeAsync(HttpContext context, RequestDelegate next) => settings.Control.Access is ControlAccess.Off
+        ? next(context)
+        : StartPage.WriteAsync(context.Response, Page(StartPage.DashboardAddressFor(context.Request)));
+
+    private static string Page(string dashboard) => $"""
         <!DOCTYPE html>
         <html lang="en">
         <head>
@@ -19,15 +27,10 @@ internal sealed class UiHint(ServerSettings settings) : IMiddleware
         </head>
         <body>
         <p>Nomad UI is disabled</p>
-        <p>This server is NomadNodes. Its <a href="{DashboardFile.Address}">dashboard</a> shows the nodes, node pools and jobs.</p>
+        <p>This server is NomadNodes.
+        Its <a href="{WebUtility.HtmlEncode(dashboard)}">dashboard</a> shows the nodes, node pools and jobs.</p>
         </body>
         </html>
 
         """;
-
-    public static bool IsBrowserAtUi(HttpContext context) =>
-        context.Request.Path.StartsWithSegments("/ui", StringComparison.Ordinal) && StartPage.IsPageRequest(context.Request);
-
-    public Task InvokeAsync(HttpContext context, RequestDelegate next) =>
-        settings.Control.Access is ControlAccess.Off ? next(context) : StartPage.WriteAsync(context.Response, Page);
 }

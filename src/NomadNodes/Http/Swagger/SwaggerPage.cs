@@ -46,6 +46,8 @@ internal static class SwaggerPage
 
     private static IResult? FindFile(HttpRequest request) => !HttpMethods.IsGet(request.Method) ? null : request.Path.Value switch
     {
+        // The redirect of Swagger UI would drop the query, which selects the cluster.
+        Path or Path + "/" => TypedResults.Redirect($"{Path}/index.html{QueryString.Create(request.Query)}"),
         Document => TypedResults.Bytes(SwaggerDocument.Json, "application/json; charset=utf-8"),
         Script or Path + "/session.js" or Path + "/steps.js" or Path + "/streams.js" => Embedded(request, "text/javascript"),
         Style => Embedded(request, "text/css"),
