@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Seeding;
 using NomadNodes.Http;
-using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
@@ -36,22 +36,31 @@ internal static class SnapshotControlEndpoints
         snapshots.Add(await replacer.CaptureAsync(path.Name)).ToResult(SnapshotView.Of);
 
     private static async Task<ControlResult<IndexResponse>> RestoreAsync(
-        SnapshotPath path, ControlBody<RestoreRequest> body, NamedSnapshots snapshots, StateReplacer replacer) =>
-        snapshots.Find(path.Name).Succeeded(out var snapshot, out var error)
-            ? new IndexResponse(await (body.Value.AsNomad ? replacer.RestoreAsNomadAsync(snapshot) : replacer.RestoreAsync(snapshot)))
-            : error;
+        SnapshotPath path, ControlBody body, NamedSnapshots snapshots, StateReplacer replacer, ClockLag lag)
+    {
+        if (ControlBody.ParseObject<RestoreRequest>(body.Bytes, body.Errors) is not { } request || body.Errors.Count > 0)
+        {
+            return new ControlError(body.Errors);
+        }
+
+        if (!snapshots.Find(path.Name).Succeeded(out var snapshot, out var error))
+        {
+            return error;
+        }
+
+        var index = await (request.AsNomad ? replacer.RestoreAsNomadAsync(snapshot) : replacer.RestoreAsync(snapshot));
+        lag.Warn(body.Errors);
+        return new IndexResponse(index);
+    }
 
     private static ControlResult<IndexResponse> Remove(SnapshotPath path, NamedSnapshots snapshots, StateStore store) =>
         snapshots.Remove(path.Name) is { } error ? error : new IndexResponse(store.Current.Index);
 }
 
 /// <summary>The body of POST /_emulator/snapshots/:name/restore, which can be missing.</summary>
-internal sealed class RestoreRequest : IControlRequest<RestoreRequest>
+internal sealed class RestoreRequest
 {
     public bool AsNomad { get; set; }
-
-    public static RestoreRequest? Parse(ReadOnlyMemory<byte> body, DocumentErrors errors) =>
-        ControlBody.ParseObject<RestoreRequest>(body, errors);
 }
 
 internal sealed record SnapshotList(IEnumerable<ListedSnapshot> Snapshots);

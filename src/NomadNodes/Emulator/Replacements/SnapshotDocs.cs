@@ -48,7 +48,7 @@ internal static class SnapshotDocs
         Details = """
             * A machine that was booting continues with the time that was left of its boot.
             * A running clock continues. The time without heartbeats then counts from the restore, and a restored deadline can already have
-              passed.
+              passed. If a restored drain or deployment begins after the clock's time, `Warnings` reports that.
             * With `AsNomad`, the server restores only the stored state, with the indexes of its objects and lists. The clock and the agents
               continue. The next write gets an index above all earlier ones, and wakes blocking queries.
             * A restore does not change which seed a reset uses.

@@ -29,6 +29,22 @@ public sealed class ClockLagTests
         Assert.False(timely.TryGetProperty("Warnings", out _));
     }
 
+    [Theory]
+    [InlineData("{}", false)]
+    [InlineData("""{"AsNomad": true}""", true)]
+    public async Task Restore_WarnsOfALaterDeployment_IfItDoesNotSetTheClock(string body, bool warns)
+    {
+        await using var server = await ManualCluster.StartAsync();
+        await ManualCluster.AdvanceAsync(server, "1h");
+        await ManualCluster.RunAsync(server, "web", "service");
+        await server.SendOkAsync("PUT", "/_emulator/snapshots/later");
+        await server.SendOkAsync("POST", "/_emulator/reset");
+
+        var restored = await server.SendOkAsync("POST", "/_emulator/snapshots/later/restore", body);
+
+        Assert.Equal(warns, restored.GetRawText().Contains("so deadlines come late", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task StartWithStoredData_LogsNothingBeforeTheBanner()
     {
