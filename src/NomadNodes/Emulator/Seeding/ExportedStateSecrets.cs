@@ -83,7 +83,8 @@ internal static class ExportedStateSecrets
         {
             var first = generated[0].Name.Length > 0 ? generated[0].Name : generated[0].AccessorID;
             errors.Warn("generated secrets", () =>
-                $"ACL.Tokens: the document has no secret for {Describe(first, generated.Count)}, so new secrets are generated. {remedy}");
+                $"ACL.Tokens: the document has no secret for {Describe(first, generated.Count)}, so new secrets are generated. "
+                    + $"GET /_emulator/state?secrets=true shows them. {remedy}");
         }
     }
 

@@ -19,7 +19,7 @@ public sealed class LostSecretsTests
     [
         "Variables: the document has no items for 'app' and 1 more, so they are empty. Export the state with ?secrets=true to keep them.",
         "ACL.Tokens: the document has no secret for 'root', so new secrets are generated. "
-            + "Export the state with ?secrets=true to keep them.",
+            + "GET /_emulator/state?secrets=true shows them. Export the state with ?secrets=true to keep them.",
     ];
 
     [Theory]
@@ -45,7 +45,10 @@ public sealed class LostSecretsTests
         await using var server = await TestServer.StartAsync();
 
         Assert.Equal(
-            ["ACL.Tokens: the document has no secret for 'root', so new secrets are generated. Set SecretID to choose one."],
+            [
+                "ACL.Tokens: the document has no secret for 'root', so new secrets are generated. "
+                    + "GET /_emulator/state?secrets=true shows them. Set SecretID to choose one.",
+            ],
             WarningsOf(await server.SendOkAsync("PUT", State, Seed)));
     }
 

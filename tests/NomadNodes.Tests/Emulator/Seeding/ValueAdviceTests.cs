@@ -48,7 +48,7 @@ public sealed class ValueAdviceTests : ServerTest
             [
                 "ACL.Tokens[1].ExpirationTTL: is only 3.6µs, because a number counts nanoseconds. For seconds, use \"3600s\".",
                 "ACL.Tokens: the document has no secret for an entry without a name and 1 more, so new secrets are generated. "
-                    + "Set SecretID to choose one.",
+                    + "GET /_emulator/state?secrets=true shows them. Set SecretID to choose one.",
             ],
             warnings);
     }
