@@ -358,7 +358,7 @@ withPage("a machine that is off is shown as such, and a silent one is not", asyn
   const row = main(page).getByRole("row", { name: "patched" });
   await row.getByText("machine off, node ready").waitFor();
 
-  await server.send("PUT", `/_emulator/node/${ID}/reboot`);
+  await server.send("PUT", `/_emulator/node/${ID}/reboot`, { ByService: false });
   await row.getByRole("cell", { name: "ready", exact: true }).waitFor();
   await server.send("PUT", `/_emulator/node/${ID}/silence`, { Silent: true });
   await row.getByText("ready, no heartbeats").waitFor();

@@ -50,6 +50,13 @@ export async function runWeb(server) {
   return { NodeID, NodeName };
 }
 
+/** Drains all nodes of the demo's pool prod-eng, so that its jobs have no node left. */
+export async function drainPool(server, Deadline) {
+  for (const { ID } of await server.send("GET", "/v1/node/pool/prod-eng/nodes")) {
+    await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline } });
+  }
+}
+
 export const click = (within, name) => within.getByRole("button", { name, exact: true }).click();
 
 export const main = page => page.getByRole("main");

@@ -1,6 +1,6 @@
 // An action reaches what the user means, loses no change, and its question names what it will change.
 import assert from "node:assert/strict";
-import { addNodes, click, hold, main, runWeb, submitDialog, tab, visit, web, withPage } from "./steps.js";
+import { addNodes, click, drainPool, hold, main, runWeb, submitDialog, tab, visit, web, withPage } from "./steps.js";
 
 const hour = 3600e9;
 const dialog = page => page.getByRole("dialog");
@@ -59,12 +59,6 @@ withPage("stopping all drains names the nodes, and spares one whose drain has co
   assert.equal((await server.send("GET", `/v1/node/${NodeID}`)).SchedulingEligibility, "ineligible");
 });
 
-async function drainPool(server, Deadline) {
-  for (const { ID } of await server.send("GET", "/v1/node/pool/prod-eng/nodes")) {
-    await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline } });
-  }
-}
-
 withPage("Advance until done stops at stuck drains, and says so", async (page, server) => {
   const mew = (await server.send("GET", "/v1/nodes")).find(node => node.Name === "mew");
   await server.send("PUT", `/_emulator/node/${mew.ID}/status`, { Status: "down" });
@@ -84,7 +78,7 @@ withPage("Advance until done reaches the deadline of stuck drains", async (page,
   await drainPool(server, 3 * hour);
   await tab(page, "Drains");
   await click(page, "Advance until done");
-  await page.locator("nn-messages article:not(.error)").waitFor();
+  await page.locator("nn-messages").getByText("The deadline stopped").waitFor();
   assert.deepEqual((await server.send("GET", "/_emulator/drains")).Drains, []);
 });
 

@@ -15,7 +15,6 @@ internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplem
     private const int LongestPath = 200;
 
     private readonly ConcurrentDictionary<string, long> _unknown = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, long> _recentUnknown = new(StringComparer.Ordinal);
     private long _requests;
 
     /// <summary>Gets the number of requests to Nomad's API, including failed ones.</summary>
@@ -25,12 +24,8 @@ internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplem
     /// Gets the method and path of requests under /v1 that were not found or not implemented, with the number of requests. Only the first
     /// paths are counted.
     /// </summary>
-    public IEnumerable<KeyValuePair<string, long>> Unknown => Sort(_unknown);
-
-    /// <summary>Gets the same counts for the time since the last reset or <see cref="ClearRecent"/>.</summary>
-    public IEnumerable<KeyValuePair<string, long>> RecentUnknown => Sort(_recentUnknown);
-
-    public void ClearRecent() => _recentUnknown.Clear();
+    public IEnumerable<KeyValuePair<string, long>> Unknown =>
+        _unknown.ToArray().OrderByDescending(entry => entry.Value).ThenBy(entry => entry.Key, StringComparer.Ordinal);
 
     public void Count() => Interlocked.Increment(ref _requests);
 
@@ -57,13 +52,9 @@ internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplem
         }
     }
 
-    /// <summary>The other counters cover the time since the start or the restart, so that a suite can read them at its end.</summary>
+    /// <summary>The counters cover the time since the start or the restart, so that a suite can read them at its end.</summary>
     public void OnReplaced(Replacement replacement)
     {
-        if (replacement.Kind is ReplacementKind.Reset)
-        {
-            ClearRecent();
-        }
     }
 
     public void CountUnknown(HttpContext context, string query = "")
@@ -75,20 +66,11 @@ internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplem
         }
 
         var key = $"{context.Request.Method} {secrets.Hide(path)}{query}";
-        Add(_unknown, key);
-        Add(_recentUnknown, key);
-    }
-
-    private static void Add(ConcurrentDictionary<string, long> counts, string key)
-    {
-        if (counts.ContainsKey(key) || counts.Count < MostPaths)
+        if (_unknown.ContainsKey(key) || _unknown.Count < MostPaths)
         {
-            counts.AddOrUpdate(key, 1, static (_, count) => count + 1);
+            _unknown.AddOrUpdate(key, 1, static (_, count) => count + 1);
         }
     }
-
-    private static IEnumerable<KeyValuePair<string, long>> Sort(ConcurrentDictionary<string, long> counts) =>
-        counts.ToArray().OrderByDescending(entry => entry.Value).ThenBy(entry => entry.Key, StringComparer.Ordinal);
 }
 
 /// <summary>Learns of a request that a real Nomad would serve and this server cannot, before the client gets its response.</summary>

@@ -7,7 +7,6 @@ using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Emulator.Warnings;
-using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -29,7 +28,7 @@ internal sealed class ClusterFeed(
     ConditionChanges condition,
     IClusterDirectory clusters,
     ServerSettings settings,
-    RequestCounters counters)
+    ClusterName cluster)
 {
     // A browser paints the first nodes while the next ones are on their way.
     private const int RowsInLine = 5000;
@@ -43,7 +42,8 @@ internal sealed class ClusterFeed(
     private (DateTimeOffset Now, long Timestamp) _sentTime;
 
     /// <summary>Returns the lines that describe the changes.</summary>
-    public IEnumerable<FeedLine> ReadChanges()
+    /// <param name="localPort">The port at which the reader has connected.</param>
+    public IEnumerable<FeedLine> ReadChanges(int localPort)
     {
         var state = store.Current;
         var (nodes, removedNodes) = _nodes.Read(state);
@@ -56,12 +56,15 @@ internal sealed class ClusterFeed(
             Cluster = IfChanged(
                 "cluster",
                 new FeedCluster(
+                    cluster.Value,
+                    AtOwnPort: clusters.PortAddressOf(cluster.Value)?.Port == localPort,
                     ProductVersion.Text,
                     NameOf(mode.Edition),
                     NameOf(mode.Simulation),
                     mode.Acl,
                     settings.Http.MaxConnectionsPerClient,
-                    FiltersHaveNil: !mode.Version.Api.Has(VersionRules.FilterHasNoIsNil))),
+                    FiltersHaveNil: !mode.Version.Api.Has(VersionRules.FilterHasNoIsNil),
+                    current.RejoinAfterPurge)),
             Clock = ReadClock(),
             Nodes = OrNull(nodes.Take(RowsInLine)),
             RemovedNodes = OrNull(removedNodes),
@@ -72,7 +75,6 @@ internal sealed class ClusterFeed(
             RemovedJobs = OrNull(removedJobs),
             Requests = OrNull(requests),
             FirstRequest = firstRequest,
-            UnknownRequests = IfChanged("unknown", counters.RecentUnknown.ToDictionary()),
             Warnings = IfChanged("warnings", warnings.Warnings.Read()),
             Hints = IfChanged("hints", warnings.Hints.Read()),
             Faults = IfChanged("faults", rules.Select(FaultView.Of).ToList()),

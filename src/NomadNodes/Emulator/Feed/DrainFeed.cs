@@ -40,7 +40,8 @@ internal static class DrainFeed
                 drain.ForceDeadline.IsZero ? null : drain.ForceDeadline.ToDateTimeOffset(),
                 [.. reasons.Select(wait => wait.Text)],
                 replaced,
-                reasons.Any(wait => wait.IsStuck));
+                reasons.Any(wait => wait.IsStuck),
+                Forced: drain.Deadline < 0);
         }
     }
 

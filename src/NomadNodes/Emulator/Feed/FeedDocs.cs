@@ -16,8 +16,10 @@ internal static class FeedDocs
             typeof(FeedLine)))) with
     {
         Details = """
+            * `Cluster.Name` is the cluster that the request has selected. It is empty for the default cluster.
             * The `State` of a node is its status. For a `ready` node, it can also be `ineligible` or `draining`.
-            * `Booting` has the `Count` of the machines that have not joined yet, and lists the `Next` 20 of them.
+            * `Booting` has the `Count` of the machines that have not joined yet, and lists the `Next` 20 of them. Its `Names` are those
+              of all nodes that machines can still register, including purged ones.
             * `RemovedNodes` and `RemovedJobs` name the objects that were removed.
             * `Pools`, `Drains`, `Warnings`, `Hints`, `Faults`, `SpentFaults`, `Condition`, `Snapshots` and `Clusters` are always complete
               if a line has them.

@@ -40,9 +40,6 @@ internal sealed record FeedLine
     /// <summary>The lowest Sequence that the journal still has.</summary>
     public long? FirstRequest { get; init; }
 
-    /// <summary>The number of requests for each path under /v1 that the server does not have, since the journal was cleared.</summary>
-    public IReadOnlyDictionary<string, long>? UnknownRequests { get; init; }
-
     /// <summary>All warnings, as GET /_emulator/warnings returns them.</summary>
     public IReadOnlyList<Warning>? Warnings { get; init; }
 
@@ -66,9 +63,20 @@ internal sealed record FeedLine
 }
 
 /// <summary>The cluster's mode, as GET /_emulator shows it, and its limit for connections; 0 if there is none.</summary>
+/// <param name="Name">The cluster that the request has selected; empty for the default cluster.</param>
+/// <param name="AtOwnPort">Whether the request came to the cluster's separate port, which reaches no other cluster.</param>
 /// <param name="FiltersHaveNil">Whether the filters of the emulated version have the operator <c>is nil</c>.</param>
+/// <param name="RejoinAfterPurge">Whether a running machine registers its purged node again.</param>
 internal sealed record FeedCluster(
-    string Version, string Edition, string Simulation, bool Acl, long MaxConnectionsPerClient, bool FiltersHaveNil);
+    string Name,
+    bool AtOwnPort,
+    string Version,
+    string Edition,
+    string Simulation,
+    bool Acl,
+    long MaxConnectionsPerClient,
+    bool FiltersHaveNil,
+    bool RejoinAfterPurge);
 
 /// <summary>The cluster's clock.</summary>
 /// <param name="Mode">real, scaled or manual.</param>
@@ -103,7 +111,8 @@ internal sealed record FeedNode(
 /// <summary>The machines that boot.</summary>
 /// <param name="Count">Their number.</param>
 /// <param name="Next">The first 20 that will join.</param>
-internal sealed record FeedBooting(int Count, IReadOnlyList<FeedMachine> Next);
+/// <param name="Names">The names of all nodes that machines can still register, including purged ones.</param>
+internal sealed record FeedBooting(int Count, IReadOnlyList<FeedMachine> Next, IReadOnlyList<string> Names);
 
 /// <summary>A machine that boots.</summary>
 /// <param name="ID">The ID of its node.</param>
@@ -143,6 +152,7 @@ internal sealed record FeedResources(long Cpu, long MemoryMB, long DiskMB);
 /// <param name="WaitsFor">What the drain waits for.</param>
 /// <param name="Replaced">The number of moved allocations whose replacement runs.</param>
 /// <param name="Stuck">Whether only the deadline or a change of the cluster ends the drain.</param>
+/// <param name="Forced">Whether the drain stops all allocations at once. It then has no Deadline.</param>
 internal sealed record FeedDrain(
     string ID,
     string Name,
@@ -152,7 +162,8 @@ internal sealed record FeedDrain(
     DateTimeOffset? Deadline,
     IReadOnlyList<string> WaitsFor,
     int Replaced,
-    bool Stuck);
+    bool Stuck,
+    bool Forced);
 
 /// <summary>The name of a job.</summary>
 internal sealed record FeedJobName(string Namespace, string ID);

@@ -100,11 +100,18 @@ internal sealed class JobFeed
 
         if (JobType.RunsOnEveryNode(job.Type))
         {
-            return summary?.Values.Sum(group => group.Queued + group.Starting) ?? 0;
+            var waiting = summary?.Values.Sum(group => group.Queued + group.Starting) ?? 0;
+            return waiting + (job.Type == JobType.Sysbatch ? CountUnfinished(state, job) : 0);
         }
 
         return job.TaskGroups?.Sum(group => CountMissing(state, job, group, summary?.GetValueOrDefault(group.Name))) ?? 0;
     }
+
+    /// <summary>Counts the allocations of a sysbatch job that have failed or were lost, and have not run again on their node.</summary>
+    private static int CountUnfinished(Snapshot state, Job job) => state.AllocsOfJob(new JobKey(job.Namespace, job.ID))
+        .Where(alloc => job.TaskGroups?.Any(group => group.Name == alloc.TaskGroup) is true)
+        .GroupBy(alloc => (alloc.NodeID, alloc.TaskGroup))
+        .Count(runs => runs.MaxBy(alloc => alloc.CreateIndex)!.ClientStatus is AllocClientStatus.Failed or AllocClientStatus.Lost);
 
     private static long CountMissing(Snapshot state, Job job, TaskGroup group, TaskGroupSummary? summary)
     {

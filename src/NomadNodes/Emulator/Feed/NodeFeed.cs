@@ -26,12 +26,16 @@ internal sealed class NodeFeed(NodeAgentStates agents)
 
     public FeedBooting ReadBooting()
     {
-        var machines = agents.ToDictionary().Values
+        var all = agents.ToDictionary().Values;
+        var machines = all
             .Select(agent => (agent.Silent, Boot: agent.Phase as AgentPhase.Booting))
             .Where(machine => machine.Boot is not null)
             .ToList();
         var next = machines.OrderBy(machine => (machine.Boot!.JoinsAt, machine.Boot.Order)).Take(MaxMachines);
-        return new FeedBooting(machines.Count, [.. next.Select(machine => Describe(machine.Boot!, machine.Silent))]);
+        return new FeedBooting(
+            machines.Count,
+            [.. next.Select(machine => Describe(machine.Boot!, machine.Silent))],
+            [.. all.Select(agent => agent.AbsentNode?.Name).OfType<string>()]);
     }
 
     public (List<FeedNode> Changed, List<string> Removed) Read(Snapshot state)

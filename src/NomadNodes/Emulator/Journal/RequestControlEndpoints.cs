@@ -28,11 +28,9 @@ internal static class RequestControlEndpoints
         return ErrorFor(journal, errors) is { } error ? error : RequestList.Of(journal.Read(query), journal);
     }
 
-    private static ControlResult<RequestList> Clear(
-        HttpRequest request, RequestJournal journal, SelectorCheck selectors, RequestCounters counters)
+    private static ControlResult<RequestList> Clear(HttpRequest request, RequestJournal journal, SelectorCheck selectors)
     {
         journal.Clear();
-        counters.ClearRecent();
         return List(request, journal, selectors);
     }
 

@@ -21,7 +21,7 @@ internal sealed class DrainWaits(Snapshot state)
             .. state.AllocsOnNode(UuidKey.Of(node.ID))
                 .Where(alloc => !DrainPlanner.IsDone([alloc]))
                 .GroupBy(alloc => (alloc.Namespace, alloc.JobID, alloc.TaskGroup))
-                .Select(group => Explain([.. group]))
+                .Select(group => Explain([.. group], isForced: node.DrainStrategy?.Deadline < 0))
                 .OrderBy(wait => wait.Text, StringComparer.Ordinal),
         ];
         return waits.Count > 0 ? waits : [new DrainWait("the drainer to end it: no allocation is left to move", false)];
@@ -37,15 +37,15 @@ internal sealed class DrainWaits(Snapshot state)
         return failure;
     }
 
-    private DrainWait Explain(List<Allocation> allocs)
+    private DrainWait Explain(List<Allocation> allocs, bool isForced)
     {
         var key = new JobKey(allocs[0].Namespace, allocs[0].JobID);
         var job = state.Jobs.Find(key)?.Record ?? allocs[0].Job;
-        var (reason, isStuck) = ReasonOf(key, job, allocs);
+        var (reason, isStuck) = ReasonOf(key, job, allocs, isForced);
         return new DrainWait($"{JobWaits.NameOf(key, job, allocs[0].TaskGroup)}: {reason}", isStuck);
     }
 
-    private (string Reason, bool IsStuck) ReasonOf(JobKey key, Job? job, List<Allocation> allocs)
+    private (string Reason, bool IsStuck) ReasonOf(JobKey key, Job? job, List<Allocation> allocs, bool isForced)
     {
         if (allocs.TrueForAll(alloc => alloc.ClientStatus == AllocClientStatus.Unknown))
         {
@@ -56,6 +56,11 @@ internal sealed class DrainWaits(Snapshot state)
         if (stopping == allocs.Count)
         {
             return ($"{Allocations(stopping)} stopping", false);
+        }
+
+        if (isForced)
+        {
+            return ($"{Allocations(allocs.Count - stopping)} about to stop, because the drain is forced", false);
         }
 
         if (job?.Type != JobType.Service)

@@ -209,6 +209,32 @@ public sealed class FeedTests : ServerTest
         }
     }
 
+    [Theory]
+    [InlineData("complete", 0)]
+    [InlineData("failed", 1)]
+    public async Task SysbatchJob_MissesWhatHasFailed(string status, int missing)
+    {
+        await AddNodeAsync(TestServer.NodeId);
+        await RunJobAsync("patch", "sysbatch", count: 1);
+        await Server.SendOkAsync(
+            "PUT", $"/_emulator/node/{TestServer.NodeId}/client", $$"""{"Step": "set", "Job": "patch", "ClientStatus": "{{status}}"}""");
+
+        Assert.Equal(missing, Row(await ReadEverythingAsync(), "Jobs", "ID", "patch").GetProperty("Missing").GetInt32());
+    }
+
+    [Fact]
+    public async Task ForcedDrain_DoesNotWaitForReplacements()
+    {
+        await AddNodeAsync(TestServer.NodeId);
+        await RunJobAsync("web", "service", count: 3);
+        await Server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": -1}}""");
+
+        var drain = Row(await ReadEverythingAsync(), "Drains", "ID", TestServer.NodeId);
+
+        Assert.Equal((true, false), (drain.GetProperty("Forced").GetBoolean(), drain.GetProperty("Stuck").GetBoolean()));
+        Assert.Equal("web: 3 allocations are about to stop, because the drain is forced", drain.GetProperty("WaitsFor")[0].GetString());
+    }
+
     [Fact]
     public async Task LargeCluster_ArrivesInSeveralLines()
     {

@@ -1,5 +1,5 @@
 // @ts-check
-// Advances the clock from event to event, for as long as that brings the drains closer to their end.
+// Advances the clock, and reports the drains that their deadline has ended meanwhile.
 import { announce, curl, json } from "./api.js";
 import { model } from "./feed.js";
 import { namesOf } from "./node-names.js";
@@ -15,14 +15,37 @@ const longestPause = 60 * 60_000;
 // A stuck drain can still move its other task groups.
 const longestPauseIfStuck = 5 * 60_000;
 
-/** @returns {Promise<void>} */
+/** @param {{By: string} | {To: "next"}} body @returns {Promise<void>} */
+export async function advance(body) {
+  const { index, drains } = model;
+  try {
+    await json(path, { method: "POST", body });
+    announce([curl("POST", path, body)], undefined, drains.length > 0 ? await deadlinesAfter(index) : []);
+  } catch (error) {
+    announce([curl("POST", path, body)], error);
+  }
+}
+
+/** @param {number} index @returns {Promise<string[]>} A warning, if a deadline has ended drains after the index. */
+async function deadlinesAfter(index) {
+  /** @type {import("./history.js").Run} */
+  const { Changes } = await json("/_emulator/history");
+  // A restore sets the index back.
+  const ended = Changes.slice(Changes.findLastIndex(change => change.Kind === "cluster") + 1)
+    .filter(change => change.Index > index && change.EndedBy === "deadline");
+  return ended.length === 0 ? [] : [`The deadline stopped the remaining allocations of ${
+    namesOf(ended, 10)}, without waiting for replacements. History shows the task groups that fell below their count.`];
+}
+
+/** Goes from event to event, for as long as that brings the drains closer to their end. @returns {Promise<void>} */
 export async function advanceUntilDrained() {
+  const { index } = model;
   try {
     const start = await readTime();
-    const warning = await step();
+    const warnings = [await step(), ...await deadlinesAfter(index)].filter(Boolean);
     const span = await readTime() - start;
     // A date of JavaScript ends at milliseconds, and the command must reach the last event.
-    announce([curl("POST", path, { By: `${span > 0 ? (span + 1) / 1000 : 0}s` })], undefined, warning ? [warning] : []);
+    announce([curl("POST", path, { By: `${span > 0 ? (span + 1) / 1000 : 0}s` })], undefined, warnings);
   } catch (error) {
     announce([curl("POST", path, { To: "next" })], error);
   }

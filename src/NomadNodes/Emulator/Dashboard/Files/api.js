@@ -1,12 +1,17 @@
 // @ts-check
-// Requests to the server, for the cluster that the page's address names (?cluster=suite-1).
+// Requests to the server, for the cluster that the page's address selects: by ?cluster=suite-1, its host name or its port.
 import { listText, plural } from "./text.js";
 import { aclHeader, askForToken, tokenHeaderOf, tokenHeaders } from "./tokens.js";
 
-export const cluster = new URLSearchParams(location.search).get("cluster");
+export const requestedCluster = new URLSearchParams(location.search).get("cluster");
+
+/** Clusters are created and deleted without the page's own one, which may not exist. @param {string} path */
+const clusterFor = path => path.startsWith("/_emulator/clusters/") ? null : requestedCluster;
+
+export const noResponse = `The server at ${location.host} does not respond. Check that it runs, and try again.`;
 
 /** Where a client that cannot set a header reaches the cluster. */
-export const clientAddress = cluster ? `${location.protocol}//${cluster}.localhost${location.port && `:${location.port}`}` : location.origin;
+export const clientAddress = requestedCluster ? `${location.protocol}//${requestedCluster}.localhost${location.port && `:${location.port}`}` : location.origin;
 
 /** @typedef {{method?: string, body?: unknown, signal?: AbortSignal, cluster?: string | null, ifDenied?: "ask" | "ask and repeat" | "fail"}} Options */
 
@@ -16,19 +21,19 @@ export const clientAddress = cluster ? `${location.protocol}//${cluster}.localho
  * @param {string} path @param {Options} [options] @returns {Promise<Response>}
  */
 export async function request(path, options = {}) {
-  const { method = "GET", body, signal, cluster: target = cluster, ifDenied = "ask" } = options;
+  const { method = "GET", body, signal, cluster = clusterFor(path), ifDenied = "ask" } = options;
   // The browser would send the request to the parent of the path.
   if (/\/\.\.?(\/|$)/.test(path.split("?")[0])) throw new Error("A browser cannot send the name “.” or “..”. Use another name.");
   /** @type {Record<string, string>} */
   const headers = { "X-Emulator-Unseen": "dashboard" };
-  if (target) headers["X-Emulator-Cluster"] = target;
+  if (cluster) headers["X-Emulator-Cluster"] = cluster;
   for (const name of tokenHeaders) {
     const token = sessionStorage.getItem(name);
     if (token) headers[name] = token;
   }
 
   const response = await fetch(path, { method, headers, signal, body: body === undefined || body instanceof File ? body : textOf(body) })
-    .catch(() => { throw new Error(`The server at ${location.host} does not respond. Check that it runs, and try again.`); });
+    .catch(() => { throw new Error(noResponse); });
   if (response.ok) return response;
   const text = await response.text();
   if (response.status === 403 && ifDenied !== "fail") {
@@ -61,11 +66,15 @@ export async function readForAction(path) {
 /** The control API lists errors in JSON; Nomad's own errors are plain text. @param {string} text */
 function messageOf(text) {
   try {
-    return JSON.parse(text).Errors.join(" ");
+    return withoutRepetitions(JSON.parse(text).Errors).join(" ");
   } catch {
     return text.trim();
   }
 }
+
+/** The server repeats a message for each entry of a list, such as Nodes[7]. @param {string[]} messages @returns {string[]} */
+const withoutRepetitions = messages => [...Map.groupBy(messages, text => text.replace(/\[\d+\]/g, "")).values()]
+  .map(([first, ...others]) => others.length > 0 ? `${first} (The same for ${plural(others.length, "more entry", "more entries")}.)` : first);
 
 /**
  * Carries out an action of the user and shows the curl command that does the same.
@@ -77,8 +86,8 @@ export async function act(method, path, body, bodyToRepeat = () => body) {
   try {
     const text = await (await request(path, { method, body })).text();
     const response = text ? JSON.parse(text) : {};
-    // Only an import has warnings that the user must not miss: it can lose secrets.
-    announce([curl(method, path, bodyToRepeat(response))], undefined, path === "/_emulator/state" ? response.Warnings : []);
+    // The control API has a list of warnings, and Nomad has one string.
+    announce([curl(method, path, bodyToRepeat(response))], undefined, withoutRepetitions([response?.Warnings || []].flat()));
     return response;
   } catch (error) {
     announce([curl(method, path, body)], error);
@@ -129,7 +138,7 @@ export function curl(method, path, body) {
   const parts = ["curl"];
   if (method !== "GET") parts.push("-X", method);
   parts.push(quote(location.origin + path));
-  if (cluster) parts.push("-H", quote(`X-Emulator-Cluster: ${cluster}`));
+  if (clusterFor(path)) parts.push("-H", quote(`X-Emulator-Cluster: ${requestedCluster}`));
   const header = tokenHeaderOf(path);
   const variable = header === aclHeader ? "NOMAD_TOKEN" : "NOMADNODES_Control__Token";
   if (sessionStorage.getItem(header)) parts.push("-H", `"${header}: $${variable}"`);

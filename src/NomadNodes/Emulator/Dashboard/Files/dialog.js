@@ -1,6 +1,11 @@
 // @ts-check
 import { html } from "./html.js";
 
+// A browser can close a dialog at the second Escape, although the event cancel was prevented.
+addEventListener("keydown", event => {
+  if (event.key === "Escape" && [...document.querySelectorAll("dialog")].at(-1)?.querySelector(".primary:disabled")) event.preventDefault();
+});
+
 /**
  * Shows a form and returns its values; null if the user cancels.
  * @param {string} title @param {unknown} fields html`` with inputs @param {string} submit The text of the button.
@@ -22,6 +27,8 @@ export function ask(title, fields, submit, run) {
     for (const one of form.querySelectorAll("button")) one.disabled = isRunning;
     dialog.setAttribute("closedby", isRunning ? "none" : "closerequest");
   };
+  // Safari ignores closedby.
+  dialog.addEventListener("cancel", event => button.disabled && event.preventDefault());
   // Enter submits with the first button, which would cancel.
   form.addEventListener("keydown", event => {
     if (event.key === "Enter" && event.target instanceof HTMLInputElement) {
@@ -50,6 +57,7 @@ export function ask(title, fields, submit, run) {
     document.removeEventListener("action", showError);
     setRunning(false);
     if (result) dialog.close();
+    else button.scrollIntoView({ block: "nearest" });
   });
   return new Promise(done => dialog.addEventListener("close", () => done(result), { once: true }));
 }

@@ -5,7 +5,7 @@ import { get, onAddress, panel, set } from "./address.js";
 import { confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { listText, plural } from "./text.js";
+import { goDuration, listText, plural } from "./text.js";
 
 const effects = /** @type {Record<string, (form: Record<string, string>) => object>} */ ({
   status: form => ({ Status: Number(form.Status) }),
@@ -58,7 +58,8 @@ customElements.define("nn-faults", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `
       <form class="card" aria-label="Add a fault rule">
-        <label>Method <select name="Method"><option value="">any</option><option>GET</option><option>WATCH</option><option value="WRITE">PUT or POST</option><option>PUT</option><option>POST</option><option>DELETE</option></select></label>
+        <label>Method <select name="Method"><option value="">any</option><option>GET</option><option>WATCH</option><option value="WRITE">PUT or POST</option><option>PUT</option><option>POST</option><option>DELETE</option>
+          <option>HEAD</option><option>PATCH</option><option>OPTIONS</option></select></label>
         <label class="wide">Path <input name="Path" placeholder="all, or /v1/node/*" list="paths"></label><datalist id="paths"></datalist>
         <label>Response <select name="Effect"><option value="status">an error status</option><option value="leader">No cluster leader</option><option value="drop">closed connection</option>
           <option value="truncate">cut off after 100 bytes</option><option value="none">as usual</option></select></label>
@@ -74,7 +75,9 @@ customElements.define("nn-faults", class extends HTMLElement {
       render(/** @type {Element} */ (this.querySelector("datalist")), html`${[...paths].slice(-50).map(path => html`<option value="${path}"></option>`)}`);
       // From a request: "Fault…".
       if (!get("path")) return;
-      for (const name of ["Method", "Path"]) /** @type {HTMLInputElement} */ (form.elements.namedItem(name)).value = get(name.toLowerCase());
+      const method = /** @type {HTMLSelectElement} */ (form.elements.namedItem("Method"));
+      method.value = [...method.options].some(({ value }) => value === get("method")) ? get("method") : "";
+      /** @type {HTMLInputElement} */ (form.elements.namedItem("Path")).value = get("path");
       set({ method: "", path: "" }, undefined, true);
       /** @type {HTMLElement} */ (form.querySelector("[name=Effect]")).focus();
     });
@@ -90,7 +93,7 @@ customElements.define("nn-faults", class extends HTMLElement {
       const rule = { ...effects[values.Effect](values) };
       for (const [name, placeholder] of [["Method", ""], ["Path", "all"], ["Delay", "none"]]) {
         const value = values[name].trim();
-        if (value && value !== placeholder) Object.assign(rule, { [name]: value });
+        if (value && value !== placeholder) Object.assign(rule, { [name]: name === "Delay" ? goDuration(value) : value });
       }
       if (values.Count) Object.assign(rule, { Count: Number(values.Count) });
       const button = /** @type {HTMLButtonElement} */ (form.querySelector("button"));

@@ -1,10 +1,11 @@
 // @ts-check
 // The cluster as the server's feed describes it: everything at first, then the changes.
 import { request } from "./api.js";
+import { byName, compareNames } from "./text.js";
 
 /** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Off: boolean, Allocs: number, Load: number}} FeedNode */
 /** @typedef {{ID: string, Name: string, NodePool: string, JoinsAt: string, Silent: boolean}} Machine */
-/** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean}} Drain */
+/** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean, Forced: boolean}} Drain */
 /** @typedef {{Cpu: number, MemoryMB: number, DiskMB: number}} Resources */
 /** @typedef {{Name: string, Description: string, Meta?: Record<string, string>, SchedulerAlgorithm: string, MemoryOversubscriptionEnabled?: boolean, Capacity: Resources, Used: Resources}} Pool */
 /** @typedef {{Namespace: string, ID: string, Type: string, Status: string, Stop: boolean, Desired?: number, Running: number, Starting: number, Queued: number, Failed: number, NodePool: string, Missing: number, WaitsFor: string[]}} Job */
@@ -17,16 +18,15 @@ export const model = {
   isConnected: false,
   /** Why the last connection has failed. @type {Error | null} */ connectionError: null,
   index: 0,
-  /** @type {{Version: string, Edition: string, Simulation: string, Acl: boolean, MaxConnectionsPerClient: number, FiltersHaveNil: boolean} | null} */ cluster: null,
+  /** @type {{Name: string, AtOwnPort: boolean, Version: string, Edition: string, Simulation: string, Acl: boolean, MaxConnectionsPerClient: number, FiltersHaveNil: boolean, RejoinAfterPurge: boolean} | null} */ cluster: null,
   /** @type {Clock | null} */ clock: null,
   /** When the clock was read, in the page's own time. */ clockReadAt: 0,
   /** @type {Map<string, FeedNode>} */ nodes: new Map(),
-  /** @type {{Count: number, Next: Machine[]}} */ booting: { Count: 0, Next: [] },
+  /** @type {{Count: number, Next: Machine[], Names: string[]}} */ booting: { Count: 0, Next: [], Names: [] },
   /** @type {Pool[]} */ pools: [],
   /** @type {Drain[]} */ drains: [],
   /** @type {Map<string, Job>} */ jobs: new Map(),
   /** @type {Map<number, Request>} */ requests: new Map(),
-  /** @type {Record<string, number>} */ unknown: {},
   /** @type {Warning[]} */ warnings: [],
   /** @type {Warning[]} */ hints: [],
   /** @type {Fault[]} */ faults: [],
@@ -83,7 +83,7 @@ export function clusterTime() {
 /** @param {any} line */
 function apply(line) {
   if (line.Index !== undefined && line.Index !== model.index) { model.index = line.Index; changed("index"); }
-  if (line.Pools) { model.pools = line.Pools; changed("pools"); }
+  if (line.Pools) { model.pools = line.Pools.sort(byName); changed("pools"); }
   if (line.Cluster) { model.cluster = line.Cluster; changed("state"); }
   if (line.Clock) { model.clock = line.Clock; model.clockReadAt = performance.now(); changed("clock"); }
   for (const id of line.RemovedNodes ?? []) { model.nodes.delete(id); changed("nodes", id); }
@@ -97,14 +97,13 @@ function apply(line) {
     changed("requests");
   }
   for (const entry of line.Requests ?? []) { model.requests.set(entry.Sequence, entry); changed("requests"); }
-  if (line.UnknownRequests) { model.unknown = line.UnknownRequests; changed("requests"); }
   if (line.Warnings) { model.warnings = line.Warnings; changed("warnings"); }
   if (line.Hints) { model.hints = line.Hints; changed("warnings"); }
   if (line.Faults) { model.faults = line.Faults; changed("faults"); }
   if (line.SpentFaults) { model.spentFaults = line.SpentFaults; changed("faults"); }
   if (line.Condition !== undefined) { model.condition = line.Condition; changed("state"); }
-  if (line.Snapshots) { model.snapshots = line.Snapshots; changed("state"); }
-  if (line.Clusters) { model.clusters = line.Clusters; changed("state"); }
+  if (line.Snapshots) { model.snapshots = line.Snapshots.sort(byName); changed("state"); }
+  if (line.Clusters) { model.clusters = line.Clusters.sort(compareNames); changed("state"); }
 }
 
 /** @param {{Namespace: string, ID: string}} job */

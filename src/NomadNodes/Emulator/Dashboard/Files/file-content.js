@@ -27,7 +27,13 @@ export function describeFile(text) {
     counted(listOf(root, "NodePools"), "node pool"),
     counted([...listOf(root, "Jobs"), ...listOf(root, "Job")].map(job => fieldOf(job, "Job") ?? job), "job"),
   ];
-  return `The file contains ${parts.join(", ")} and ${plural(listOf(root, "Allocs").length, "allocation")}.`;
+  const tokens = listOf(fieldOf(root, "ACL"), "Tokens").filter(token => !fieldOf(token, "SecretID"));
+  const variables = listOf(root, "Variables").filter(variable => !fieldOf(variable, "Items"));
+  return [
+    `The file contains ${parts.join(", ")} and ${plural(listOf(root, "Allocs").length, "allocation")}.`,
+    tokens.length > 0 && `It has no secrets for ${counted(tokens, "ACL token")}. A token that the cluster does not have gets a new secret.`,
+    variables.length > 0 && `It has no items for ${plural(variables.length, "variable")}. One that the cluster does not have is empty.`,
+  ].filter(Boolean).join(" ");
 }
 
 /** @param {unknown} root @param {string} name @returns {unknown[]} */

@@ -7,11 +7,10 @@ import { cellFor, Grid, stateOf } from "./grid.js";
 import { states } from "./header.js";
 import { html, render } from "./html.js";
 import { addNodes, askDrain, confirmDown, confirmRemoval } from "./node-forms.js";
-import { findPools } from "./pools.js";
 import { rehearse } from "./rehearse.js";
-import { searchFilter, searchTest } from "./search.js";
+import { findPools, searchFilter, searchTest } from "./search.js";
 import { stateFilter } from "./state-filter.js";
-import { compareNames, filterString, plural } from "./text.js";
+import { byName, compareNames, filterString, plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
 
@@ -53,7 +52,7 @@ const actions = {
   ready: { text: "Set ready", fits: node => ["down", "initializing", "disconnected"].includes(node.State), of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "ready" }] },
   silent: { text: "Stop heartbeats", fits: node => !node.Silent, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/silence`, { Silent: true }] },
   heard: { text: "Resume heartbeats", fits: node => node.Silent, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/silence`, { Silent: false }] },
-  remove: { text: "Remove…", fits: () => true, asks: nodes => confirmRemoval(nodes, "Remove"), of: ({ ID }) => ["DELETE", `/_emulator/node/${ID}`] },
+  remove: { text: "Remove…", fits: () => true, asks: confirmRemoval, of: ({ ID }) => ["DELETE", `/_emulator/node/${ID}`] },
 };
 
 customElements.define("nn-fleet", class extends HTMLElement {
@@ -61,8 +60,9 @@ customElements.define("nn-fleet", class extends HTMLElement {
   #selected = new Set();
   /** @type {Map<string, Grid>} */
   #grids = new Map();
-  /** The IDs of all nodes by name; empty after nodes have changed. @type {string[]} */
+  /** The IDs of all nodes by name. @type {string[]} */
   #order = [];
+  #isOrderOutdated = true;
   /** @type {FeedNode[]} */
   #shown = [];
   #rows = rowsAtOnce;
@@ -128,7 +128,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
       return node && matches(node) ? grid?.has(id) : ![...this.#grids.values()].some(other => other.has(id));
     });
     // Nodes that the filter hides can have come, too.
-    this.#order = [];
+    this.#isOrderOutdated = true;
     if (!staysInPlace) {
       this.#layOut();
       return;
@@ -148,7 +148,9 @@ customElements.define("nn-fleet", class extends HTMLElement {
 
   #layOut() {
     if (this.hidden || this.clientWidth === 0) return;
-    if (this.#order.length === 0) this.#order = [...model.nodes.values()].sort((a, b) => a.Name < b.Name ? -1 : a.Name > b.Name ? 1 : 0).map(node => node.ID);
+    // Sorting by number is slow, unless it begins with the last order.
+    if (this.#isOrderOutdated) this.#order = [...new Set([...this.#order, ...model.nodes.keys()])].flatMap(id => model.nodes.get(id) ?? []).sort(byName).map(node => node.ID);
+    this.#isOrderOutdated = false;
     this.#shown = this.#order.flatMap(id => model.nodes.get(id) ?? []).filter(readFilter());
     this.#showFacets();
     this.#showSelection();
@@ -162,7 +164,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
   #showSquares() {
     const by = this.#by;
     const groups = Map.groupBy(this.#shown, node => node[by]);
-    const names = [...groups.keys()].sort();
+    const names = [...groups.keys()].sort(compareNames);
     const cell = cellFor(this.#shown.length, this.clientWidth, innerHeight - spaceAbove - names.length * spaceOfHeading);
     for (const [name, grid] of this.#grids) {
       if (!groups.has(name)) {

@@ -7,7 +7,7 @@ import { jobKey, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { jobName, runningOf } from "./jobs.js";
 import { hasFailed, showDetails } from "./requests.js";
-import { durationText, targetText } from "./text.js";
+import { compareNames, durationText, targetText } from "./text.js";
 
 const mostDrains = 6;
 const mostJobs = 6;
@@ -32,7 +32,7 @@ customElements.define("nn-glance", class extends HTMLElement {
 
   #show() {
     if (this.hidden) return;
-    const jobs = [...model.jobs.values()].sort((a, b) => b.Missing - a.Missing || (jobKey(a) < jobKey(b) ? -1 : 1));
+    const jobs = [...model.jobs.values()].sort((a, b) => b.Missing - a.Missing || compareNames(jobKey(a), jobKey(b)));
     const requests = [...model.requests.values()].slice(-mostRequests).reverse();
     render(this, html`
       ${part("drains", "Drains", model.drains.length, "No node is draining.", model.drains.slice(0, mostDrains).map(drain => html`

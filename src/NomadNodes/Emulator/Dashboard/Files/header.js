@@ -1,18 +1,20 @@
 // @ts-check
 // <nn-header>: the cluster, its nodes by state, its time. <nn-tabs>: the panels, the search, and the way back to an earlier state.
-import { act, cluster } from "./api.js";
+import { act, requestedCluster } from "./api.js";
 import { addressOf, onAddress, panel, set, showValue } from "./address.js";
+import { advance } from "./advance.js";
+import { clusterName, nameInHost, pageOf } from "./clusters.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import "./restore.js";
-import { nodesCalled, searchTest } from "./search.js";
+import { findPools, nodesCalled, searchTest } from "./search.js";
 import { dateText, durationText, plural } from "./text.js";
 
 export const states = ["ready", "ineligible", "draining", "initializing", "disconnected", "down"];
 
 customElements.define("nn-header", class extends HTMLElement {
-  /** The mode to which "Run" returns. */
-  #running = "real";
+  /** The mode in which the page has last seen the clock run. */
+  #running = "";
 
   connectedCallback() {
     this.innerHTML = `<header><a class="skip" href="#fleet">Skip to the nodes</a>
@@ -22,7 +24,7 @@ customElements.define("nn-header", class extends HTMLElement {
         <output class="warnings"></output></div>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div>
       <span class="help"><a href="/_emulator/docs" target="_blank">Docs</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
-    if (cluster) this.#part("a[href^='/swagger']").setAttribute("href", `/swagger/index.html?cluster=${encodeURIComponent(cluster)}`);
+    if (requestedCluster) this.#part("a[href^='/swagger']").setAttribute("href", `/swagger/index.html?cluster=${encodeURIComponent(requestedCluster)}`);
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());
@@ -35,18 +37,25 @@ customElements.define("nn-header", class extends HTMLElement {
     this.addEventListener("click", async ({ target }) => {
       const by = /** @type {HTMLElement} */ (target).closest("button")?.value;
       if (by === "pause") await act("PUT", "/_emulator/clock", { Mode: "manual" });
-      else if (by === "run") await act("PUT", "/_emulator/clock", { Mode: this.#running });
-      else if (by) await act("POST", "/_emulator/clock/advance", by === "next" ? { To: "next" } : { By: by });
+      else if (by === "run") await act("PUT", "/_emulator/clock", { Mode: this.#modeOfRun });
+      else if (by) await advance(by === "next" ? { To: "next" } : { By: by });
     });
     this.querySelector(".cluster")?.addEventListener("change", ({ target }) => {
-      const name = /** @type {HTMLSelectElement} */ (target).value;
-      location.search = name ? `?cluster=${encodeURIComponent(name)}` : "";
+      const select = /** @type {HTMLSelectElement} */ (target);
+      location.href = pageOf(select.value) + location.hash;
+      // This page keeps its cluster, and the browser's "back" can show it again.
+      select.value = clusterName() ?? "";
     });
   }
 
   /** @param {string} selector */
   #part(selector) {
     return /** @type {HTMLElement} */ (this.querySelector(selector));
+  }
+
+  /** A paused clock keeps its scale, but not its mode. */
+  get #modeOfRun() {
+    return this.#running || (model.clock?.Scale === 1 ? "real" : "scaled");
   }
 
   #showCounts() {
@@ -60,9 +69,10 @@ customElements.define("nn-header", class extends HTMLElement {
   }
 
   #showCluster() {
-    const names = [...new Set([...model.clusters, ...cluster ? [cluster] : []])];
-    render(this.#part(".cluster"), html`${names.length > 0 && html`
-      <select aria-label="Cluster"><option value="">default cluster</option>${names.map(name => html`<option ${name === cluster && html`selected`}>${name}</option>`)}</select>`}`);
+    const shown = clusterName() ?? "";
+    const names = model.cluster?.AtOwnPort ? [shown] : [...new Set(["", ...model.clusters, shown])];
+    render(this.#part(".cluster"), html`${names.some(Boolean) && html`
+      <select aria-label="Cluster">${names.map(name => html`<option value="${name}" ${name === shown && html`selected`}>${name || "default cluster"}</option>`)}</select>`}`);
   }
 
   #showCondition() {
@@ -81,11 +91,12 @@ customElements.define("nn-header", class extends HTMLElement {
     if (!clock) return;
     const isStill = clock.Mode === "manual";
     if (!isStill) this.#running = clock.Mode;
+    const speed = this.#modeOfRun === "scaled" ? `at ${clock.Scale} times the real speed` : "in real time";
     const next = clock.Next ? (Date.parse(clock.Next) - Date.parse(clock.Now)) / 1000 : null;
     render(this.#part(".clock"), html`
       <span><time></time><small>UTC</small> ${isStill ? html`<em>stands still</em>` : clock.Mode === "scaled" && html`<em>× ${clock.Scale}</em>`}</span>
       <span class="joined"><button value="next" title="Advance the clock to the next event" ${next === null && html`hidden`}>Next${next !== null && next > 0 && `: ${durationText(next)}`}</button><button
-        value="${isStill ? "run" : "pause"}" title="${isStill ? "Let the clock run" : "Stop the clock"}">${isStill ? "Run" : "Pause"}</button><button
+        value="${isStill ? "run" : "pause"}" title="${isStill ? `Let the clock run ${speed}` : "Stop the clock"}">${isStill ? "Run" : "Pause"}</button><button
         value="1m" title="Advance the clock by one minute">+1m</button><button value="1h" title="Advance the clock by one hour">+1h</button></span>`);
     this.#tick();
   }
@@ -99,7 +110,14 @@ customElements.define("nn-header", class extends HTMLElement {
 function connectionAdvice() {
   const error = model.connectionError;
   if (!error) return "";
-  if (error.cause === 404 && cluster) return html`<span class="advice">The cluster ${cluster} does not exist. Create it again, or <a href="?#state">open the default cluster</a>.</span>`;
+  const name = clusterName();
+  if (error.cause === 404 && name) {
+    const back = html`<a href="${pageOf("")}#state">open the default cluster</a>`;
+    // Each request to the host name of a missing cluster fails.
+    return html`<span class="advice">The cluster ${name} does not exist. ${name === nameInHost ? html`To create it again, ${back}` : html`<a href="#state">Create it again</a>, or ${back}`}.</span>`;
+  }
+
+  if (!error.cause && model.cluster?.AtOwnPort) return html`<span class="advice">This port is closed. The cluster ${name} was deleted, or the server has stopped.</span>`;
   return html`<span class="advice">${error.cause ? error.message : "The server does not respond. Start it again, and this page continues by itself."}</span>`;
 }
 
@@ -132,14 +150,16 @@ document.querySelector(".skip")?.addEventListener("click", event => {
   focusNodes();
 });
 
-/** Opens the node or the pool that a search means. If it can mean several nodes, the user chooses. @param {string} text */
+/** Opens the node or the pool that a search means. If it can mean several nodes, the user chooses. Without a match, the panel stays. @param {string} text */
 function openFound(text) {
   const called = nodesCalled(text);
-  const isPool = model.pools.some(pool => pool.Name.toLowerCase() === text.toLowerCase());
+  const pools = findPools(text);
+  const isPool = pools.some(pool => panel() === "pools" || pool.Name.toLowerCase() === text.toLowerCase());
   const nodes = called.length > 0 || isPool ? called : [...model.nodes.values()].filter(searchTest(text));
-  if (nodes.length === 1) set({ node: nodes[0].ID });
+  if (nodes.length > 0 && panel() === "pools") set({ find: text, pool: "", node: nodes.length === 1 ? nodes[0].ID : "" }, "fleet");
+  else if (nodes.length === 1) set({ node: nodes[0].ID });
   else if (nodes.length > 1) focusNodes();
-  else set({ find: "", pool: text }, "pools");
+  else if (pools.length > 0 && panel() !== "pools") set({ find: "", pool: text }, "pools");
 }
 
 /** @param {HTMLInputElement} search */
@@ -154,7 +174,7 @@ function connectSearch(search) {
       focusNodes();
     }
 
-    if (event.key === "Enter" && search.value.trim() && panel() !== "pools") {
+    if (event.key === "Enter" && search.value.trim()) {
       // The key must not also press what gets the focus.
       event.preventDefault();
       openFound(search.value.trim());

@@ -8,8 +8,10 @@ import { jobName } from "./jobs.js";
 import { dateText, durationText, nanoseconds, plural } from "./text.js";
 
 /** @typedef {{Method: string, Path: string}} Cause */
-/** @typedef {{Time: string, Kind: string, ID: string, Name: string, Change: string, Request: Cause | null}} Change */
-/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Count: number, Lowest: number | null, TimeBelow: string}} Group */
+/** @typedef {{Change: string, EndedBy?: string, Request: Cause | null}} Effect */
+/** @typedef {Effect & {Index: number, Time: string, Kind: string, ID: string, Name: string}} Change */
+/** @typedef {{Count: number, Running: number, Lowest: number | null, TimeBelow: string}} Counts */
+/** @typedef {Counts & {Namespace: string, JobID: string, TaskGroup: string}} Group */
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
 
@@ -25,6 +27,9 @@ const colours = {
   down: "down", removed: "down", deleted: "down", disconnected: "disconnected", registered: "initializing", created: "initializing",
 };
 
+/** The ends of a drain that stop allocations before their replacements run. @type {Record<string, string>} */
+const forcedEnds = { deadline: "the deadline stopped allocations", force: "it was forced" };
+
 customElements.define("nn-history", class extends HTMLElement {
   /** @type {Run | null} */
   #run = null;
@@ -35,7 +40,9 @@ customElements.define("nn-history", class extends HTMLElement {
   connectedCallback() {
     on(["index", "clock", "connection"], () => this.#read());
     onAddress(() => this.#read());
-    setInterval(() => model.clock?.Mode !== "manual" && model.drains.length > 0 && this.#show(), 1000);
+    // While the clock runs, drains and shortages grow longer without a new index.
+    const isGrowing = () => model.drains.length > 0 || this.#run?.Groups.some(group => group.Running < group.Count);
+    setInterval(() => model.clock?.Mode !== "manual" && isGrowing() && this.#read(), 1000);
     this.addEventListener("click", ({ target }) => {
       if (!(target instanceof HTMLButtonElement)) return;
       this.#entries += entriesAtOnce;
@@ -80,7 +87,7 @@ customElements.define("nn-history", class extends HTMLElement {
 /** Joins the changes that one request made to many nodes. @param {Change[]} changes @returns {Change[][]} */
 function entriesOf(changes) {
   /** @param {Change} change */
-  const keyOf = change => `${change.Time} ${change.Kind} ${change.Change} ${change.Request?.Method} ${change.Request?.Path}`;
+  const keyOf = change => [change.Time, change.Kind, change.Change, change.EndedBy, change.Request?.Method, change.Request?.Path].join();
   /** @type {Change[][]} */
   const entries = [];
   for (const change of changes) {
@@ -93,15 +100,18 @@ function entriesOf(changes) {
 
 /** @param {Change[]} changes @returns {unknown} */
 function entry(changes) {
-  const [{ Time, Kind, Change, Request }] = changes;
+  const [{ Time, Kind, Change, EndedBy = "", Request }] = changes;
+  const harm = forcedEnds[EndedBy];
   const more = changes.length - mostNames;
   const names = changes.slice(0, mostNames).map(({ ID, Name }, i) => html`${i > 0 && ", "}${
     Kind === "node" && model.nodes.has(ID) ? html`<a href="#history?node=${ID}">${Name}</a>` : Name}`);
   const text = Kind === "cluster"
     ? html`<b>${Change === "restored" ? "The state was restored from a snapshot or a file" : "The server restarted"}</b>`
     : html`${Kind !== "node" && `${Kind} `}${names}${more > 0 && ` and ${more.toLocaleString("en")} more`}
-      <b>${Change.replace("-", " ")}</b> <small>${Request ? `${Request.Method} ${Request.Path}` : "by the cluster"}</small>`;
-  return html`<li><time>${dateText(new Date(Time))}</time><i class="dot ${colours[Change] ?? "ineligible"}"></i><span>${text}</span></li>`;
+      <b>${Change.replace("-", " ")}</b>${harm && html`<span class="failed">: ${harm}</span>`}
+      <small>${Request ? `${Request.Method} ${Request.Path}` : "by the cluster"}</small>`;
+  const colour = harm ? "down" : colours[Change] ?? "ineligible";
+  return html`<li><time>${dateText(new Date(Time))}</time><i class="dot ${colour}"></i><span>${text}</span></li>`;
 }
 
 /** @param {Run} run @returns {Span[]} */
@@ -122,7 +132,7 @@ function spansOf({ Since, Changes }) {
 
   // A drain that came with the state has no change for its start, so its bar begins when that state did.
   let stateSince = Date.parse(Since);
-  for (const { ID, Name, Kind, Change, Time } of Changes) {
+  for (const { ID, Name, Kind, Change, EndedBy = "", Time } of Changes) {
     const time = Date.parse(Time);
     if (Kind === "cluster") {
       for (const span of latest.values()) end(span, time, Change);
@@ -131,7 +141,7 @@ function spansOf({ Since, Changes }) {
     } else if (Change === "drain-started") {
       begin(ID, Name, time);
     } else if (Change === "drain-completed" || Change === "drain-canceled") {
-      end(latest.get(ID) ?? begin(ID, Name, stateSince), time, Change.replace("drain-", ""));
+      end(latest.get(ID) ?? begin(ID, Name, stateSince), time, EndedBy in forcedEnds ? EndedBy : Change.replace("drain-", ""));
     } else if (Change === "removed") {
       end(latest.get(ID), time, Change);
     }
@@ -144,8 +154,9 @@ function spansOf({ Since, Changes }) {
 }
 
 /** A restore can set the clock back, so the length of a drain that it ends is not known. @param {Span} span @returns {string} */
-const outcomeText = ({ outcome, start, end }) =>
-  outcome === "restored" ? "ended by a restore" : `${outcome}, ${durationText((end - start) / 1000)}`;
+const outcomeText = ({ outcome, start, end }) => outcome === "restored"
+  ? "ended by a restore"
+  : `${outcome in forcedEnds ? `ended by ${outcome}` : outcome}, ${durationText((end - start) / 1000)}`;
 
 /** A bar for each drain on one axis of time, which shows the drains that overlapped. @param {Span[]} all @returns {unknown} */
 function drainChart(all) {

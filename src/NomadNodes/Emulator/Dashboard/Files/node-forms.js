@@ -5,11 +5,11 @@ import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { html } from "./html.js";
 import { namesOf, titleOf } from "./node-names.js";
-import { nanoseconds, plural } from "./text.js";
+import { goDuration, nanoseconds, plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
 
-const durationPattern = "(\\d+(\\.\\d+)?(ms|h|m|s))*";
+const durationPattern = "(\\d+(\\.\\d+)? *(ms|d|h|m|s) *)*";
 
 /** @param {string} pool The pool that the form proposes. @returns {Promise<string | null>} The pool of the new nodes. */
 export async function addNodes(pool) {
@@ -24,7 +24,7 @@ export async function addNodes(pool) {
     <label>Join after ${durationInput("JoinAfter")}</label>
     <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Add", async ({ Count, Name, JoinAfter, ReadyAfter, ...others }) => {
     const Nodes = namesFor(Name, Number(Count)).map(name => ({ Name: name, ...others, Status: "ready" }));
-    const body = { Nodes, Fill: true, JoinAfter: JoinAfter || undefined, ReadyAfter: ReadyAfter || undefined };
+    const body = { Nodes, Fill: true, JoinAfter: goDuration(JoinAfter) || undefined, ReadyAfter: goDuration(ReadyAfter) || undefined };
     // Later commands name these nodes by the IDs that the server has chosen.
     const withIds = (/** @type {{Nodes: {ID: string}[]}} */ added) =>
       ({ ...body, Nodes: Nodes.map((node, i) => ({ ID: added.Nodes[i].ID, ...node })) });
@@ -38,7 +38,7 @@ export async function askDrain(nodes) {
     <label>Deadline <input name="Deadline" value="1h" pattern="${durationPattern}" placeholder="none"
       title="A duration such as 30m or 1h30m; empty for no deadline" autofocus></label>
     <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Drain");
-  return form && { DrainSpec: { Deadline: nanoseconds(form.Deadline) ?? 0, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" } };
+  return form && { DrainSpec: { Deadline: nanoseconds(goDuration(form.Deadline)) ?? 0, IgnoreSystemJobs: "IgnoreSystemJobs" in form } };
 }
 
 /** @param {FeedNode[]} nodes @returns {Promise<{JoinAfter?: string, ReadyAfter?: string} | null>} The body of the reboot call. */
@@ -47,7 +47,7 @@ export async function askReboot(nodes) {
     <p>Ends the tasks of ${allocationsOn(nodes)}. A machine that is off for longer than its heartbeat's TTL loses its allocations.</p>
     <label>Join after ${durationInput("JoinAfter", "90s")}</label>
     <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Reboot");
-  return form && { JoinAfter: form.JoinAfter || "0s", ReadyAfter: form.ReadyAfter || undefined };
+  return form && { JoinAfter: goDuration(form.JoinAfter) || "0s", ReadyAfter: goDuration(form.ReadyAfter) || undefined };
 }
 
 /** @param {string} name @param {string} [value] */
@@ -58,7 +58,7 @@ const durationInput = (name, value = "") =>
 /** @param {string} name @param {number} count @returns {string[]} */
 function namesFor(name, count) {
   if (name && count === 1) return [name];
-  const taken = new Set([...model.nodes.values(), ...model.booting.Next].map(node => node.Name));
+  const taken = new Set([...[...model.nodes.values()].map(node => node.Name), ...model.booting.Names]);
   const names = [];
   for (let number = 1; names.length < count; number++) {
     const next = `${name || "node"}-${number}`;
@@ -70,11 +70,17 @@ function namesFor(name, count) {
 /** @param {FeedNode[]} nodes @returns {string} */
 const allocationsOn = nodes => plural(nodes.reduce((sum, node) => sum + node.Allocs, 0), "allocation");
 
-/** @param {FeedNode[]} nodes @param {string} verb @returns {Promise<boolean>} */
-export const confirmRemoval = (nodes, verb) => confirm(
-  `${verb} ${titleOf(nodes)}`,
-  `Removes ${plural(nodes.length, "node")} with ${allocationsOn(nodes)} from the cluster: ${namesOf(nodes)}.`,
-  verb);
+/** @param {FeedNode[]} nodes @returns {string} */
+const removalText = nodes => `Removes ${plural(nodes.length, "node")} with ${allocationsOn(nodes)} from the cluster: ${namesOf(nodes)}.`;
+
+/** @param {FeedNode[]} nodes @returns {Promise<boolean>} */
+export const confirmRemoval = nodes => confirm(`Remove ${titleOf(nodes)}`, removalText(nodes), "Remove");
+
+/** @param {string} id @param {FeedNode[]} nodes The node, unless it has gone. @returns {Promise<unknown>} Null if the user cancels. */
+export const purge = (id, nodes) => ask(`Purge ${titleOf(nodes)}`, html`<p class="loss">${removalText(nodes)}</p>
+  ${model.cluster?.RejoinAfterPurge && html`<p>A running machine registers its node again. That also creates its pool, if it is missing.</p>
+    <label class="check"><input type="checkbox" name="Remove" value="true"> Remove the machine too, so that the node stays away</label>`}`,
+"Purge", form => form.Remove ? act("DELETE", `/_emulator/node/${id}`) : act("PUT", `/v1/node/${id}/purge`));
 
 /** Asks only if allocations are lost: a node itself can be set ready again. @param {FeedNode[]} nodes @returns {Promise<boolean>} */
 export const confirmDown = async nodes => nodes.every(node => node.Allocs === 0)

@@ -1,16 +1,16 @@
 // @ts-check
 // The names of nodes in questions and messages.
 import { model } from "./feed.js";
-import { compareNames, listText, plural } from "./text.js";
+import { byName, listText, plural } from "./text.js";
 
 /** @typedef {{ID: string, Name: string}} Named */
 
 /** Sorts nodes by name. Nodes can share a name, so such a name gets the short ID. @param {Named[]} nodes @returns {Named[]} */
 export function withDistinctNames(nodes) {
-  const byName = Map.groupBy(model.nodes.values(), node => node.Name);
+  const nodesByName = Map.groupBy(model.nodes.values(), node => node.Name);
   return nodes
-    .map(({ ID, Name }) => ({ ID, Name: (byName.get(Name)?.length ?? 0) > 1 ? `${Name} (${ID.slice(0, 8)})` : Name }))
-    .sort((a, b) => compareNames(a.Name, b.Name));
+    .map(({ ID, Name }) => ({ ID, Name: (nodesByName.get(Name)?.length ?? 0) > 1 ? `${Name} (${ID.slice(0, 8)})` : Name }))
+    .sort(byName);
 }
 
 /** @param {Named[]} nodes @param {number} [most] @returns {string} */

@@ -72,7 +72,8 @@ export async function deletePool(name) {
   const nodes = [...model.nodes.values()].filter(node => node.NodePool === name).length;
   const jobs = [...model.jobs.values()].filter(job => job.NodePool === name && job.Status !== "dead").length;
   const text = `Removes the pool with its description, metadata and scheduler settings. It has ${plural(nodes, "node")} and ${
-    plural(jobs, "active job")}.${nodes + jobs > 0 ? " Nomad deletes only a pool that has neither." : ""}`;
+    plural(jobs, "active job")}.${nodes + jobs > 0 ? " Nomad deletes only a pool that has neither." : ""}
+    A machine that registers a node in it later creates the pool again, without these settings.`;
   await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", pathOf(name)));
 }
 
@@ -123,8 +124,12 @@ const valuesOf = ({ Description, Meta, SchedulerConfiguration: scheduler }) => v
   Object.entries(Meta ?? {}));
 
 /** @param {Record<string, string>} form @returns {Values} */
-const valuesOfForm = ({ Description, Algorithm, Oversubscription, Meta }) =>
-  valuesFrom({ Description, Algorithm, Oversubscription }, Meta.split("\n").map(line => line.trim()).filter(Boolean).map(readPair));
+function valuesOfForm({ Description, Algorithm, Oversubscription, Meta }) {
+  const pairs = Meta.split("\n").map(line => line.trim()).filter(Boolean).map(readPair);
+  const repeated = [...Map.groupBy(pairs, ([key]) => key)].find(([, same]) => same.length > 1);
+  if (repeated) throw new Error(`The metadata has the key “${repeated[0]}” more than once. Keep one of its lines.`);
+  return valuesFrom({ Description, Algorithm, Oversubscription }, pairs);
+}
 
 /**
  * The body keeps each field that the form does not show.

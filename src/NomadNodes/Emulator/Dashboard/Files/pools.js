@@ -6,7 +6,8 @@ import { states } from "./header.js";
 import { html, render } from "./html.js";
 import { jobName, runningOf } from "./jobs.js";
 import { createPool, deletePool, editPool } from "./pool-forms.js";
-import { plural, sizeText, speedText } from "./text.js";
+import { findPools } from "./search.js";
+import { compareNames, plural, sizeText, speedText } from "./text.js";
 
 /** @typedef {import("./feed.js").Pool} Pool */
 /** @typedef {import("./feed.js").Job} Job */
@@ -15,10 +16,6 @@ const mostPools = 100;
 const mostJobs = 8;
 // In this order, after the other pools.
 const builtIn = ["default", "all"];
-
-/** The pools with a text in their name, description or metadata. @param {string} text @returns {Pool[]} */
-export const findPools = text => model.pools.filter(pool =>
-  [pool.Name, pool.Description, ...Object.entries(pool.Meta ?? {}).flat()].some(part => part.toLowerCase().includes(text.toLowerCase())));
 
 /** @param {string} panel @param {Record<string, string>} values @returns {string} */
 const linkTo = (panel, values) => `#${panel}?${new URLSearchParams(values)}`;
@@ -91,7 +88,7 @@ function card(pool, counts, jobs) {
 
 /** @param {string} pool @param {Job[]} jobs @returns {unknown} */
 const jobList = (pool, jobs) => html`
-  <ul>${jobs.toSorted((a, b) => b.Missing - a.Missing || a.ID.localeCompare(b.ID)).slice(0, mostJobs).map(job => html`
+  <ul>${jobs.toSorted((a, b) => b.Missing - a.Missing || compareNames(a.ID, b.ID)).slice(0, mostJobs).map(job => html`
     <li data-key="${jobKey(job)}"><a href="${linkTo("jobs", { job: jobKey(job) })}">${jobName(job)}</a>${runningOf(job)}</li>`)}</ul>
   ${jobs.length > mostJobs && html`<a href="${linkTo("jobs", { jobs: pool })}">${plural(jobs.length - mostJobs, "more job")}</a>`}`;
 

@@ -4,7 +4,7 @@ import { act } from "./api.js";
 import { ask, show } from "./dialog.js";
 import { html } from "./html.js";
 import { namesOf } from "./node-names.js";
-import { durationText, nanoseconds, plural } from "./text.js";
+import { durationText, goDuration, nanoseconds, plural } from "./text.js";
 
 /** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Before: number, Lowest: number, After: number, TimeBelow: string, Lost: number, Reason: string, Judged: boolean, StaysBelow: boolean}} GroupReport */
 /** @typedef {{After: string, Namespace: string, JobID: string, TaskGroup: string, Running: number}} Step */
@@ -19,7 +19,7 @@ export async function rehearse(selection) {
     ${selection.Nodes ? html`<p><b>${plural(selection.Nodes.length, "selected node")}:</b> ${namesOf(selection.Nodes)}</p>` : html`<label>Nodes that match <input name="Filter" value="${selection.Filter}" placeholder='NodeClass == "old"' required autofocus></label>`}
     <label>Deadline <input name="Deadline" value="1h" required></label>
     <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Rehearse", form =>
-    act("POST", "/_emulator/rehearse", { ...selection.Nodes ? { Nodes: selection.Nodes.map(node => node.ID) } : { Filter: form.Filter }, Deadline: form.Deadline, IgnoreSystemJobs: form.IgnoreSystemJobs === "true" }));
+    act("POST", "/_emulator/rehearse", { ...selection.Nodes ? { Nodes: selection.Nodes.map(node => node.ID) } : { Filter: form.Filter }, Deadline: goDuration(form.Deadline), IgnoreSystemJobs: form.IgnoreSystemJobs === "true" }));
   if (report) show("Rehearsal", view(report));
 }
 

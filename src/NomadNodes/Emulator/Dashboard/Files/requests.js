@@ -54,10 +54,10 @@ customElements.define("nn-requests", class extends HTMLElement {
     const words = get("request").toLowerCase().split(/\s+/).filter(Boolean);
     const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${targetText(entry.Target)} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Condition} ${entry.Error}`.toLowerCase().includes(word));
     const rows = this.#entries.filter(fits).sort((a, b) => b.Sequence - a.Sequence);
-    const unknown = Object.entries(model.unknown);
+    const unknown = [...Map.groupBy(this.#entries.filter(isUnknown), entry => `${entry.Method} ${entry.Target.split("?")[0]}`)];
     render(/** @type {Element} */ (this.querySelector(".unknown")), html`${unknown.length > 0 && html`
       <section class="card warning"><h2>Clients requested paths that this server does not have</h2>
-        <ul>${unknown.map(([path, count]) => html`<li><code>${path}</code> <small>${plural(count, "time")}</small></li>`)}</ul></section>`}`);
+        <ul>${unknown.slice(0, mostRows).map(([path, entries]) => html`<li><code>${path}</code> <small>${plural(entries.length, "time")}</small></li>`)}</ul></section>`}`);
     render(/** @type {Element} */ (this.querySelector(".rows")), rows.length === 0
       ? html`<div class="empty">${words.length > 0 ? html`<b>No request matches</b>` : html`<b>No requests yet</b><p>Point a client at <code>${clientAddress}</code></p>`}</div>`
       : html`<table class="card"><thead><tr><th class="number">#</th><th>Arrived</th><th>Method</th><th class="wide">Path</th><th>Status</th><th class="number">Duration</th><td></td></tr></thead><tbody>${rows.slice(0, mostRows).map(row)}</tbody></table>
@@ -67,6 +67,11 @@ customElements.define("nn-requests", class extends HTMLElement {
 
 /** @param {Request} entry */
 const isWaiting = entry => entry.Duration === undefined;
+
+/** Nomad: the response for a missing object has a text, and that for a missing path has none. @param {Request} entry */
+function isUnknown({ Target, Status, Error, Fault }) {
+  return Target.startsWith("/v1/") && !Fault && (Status === 501 || (Status === 404 && !Error));
+}
 
 /** @param {Request} entry */
 export const hasFailed = ({ Status }) => Status !== undefined && (Status >= 400 || Status === 0);

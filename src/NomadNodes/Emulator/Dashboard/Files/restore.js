@@ -1,6 +1,7 @@
 // @ts-check
 // <nn-restore>: saves the cluster's state with one press, and restores a snapshot or a seed.
 import { act, json } from "./api.js";
+import { clusterName } from "./clusters.js";
 import { ask, confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html } from "./html.js";
@@ -33,7 +34,7 @@ export function newSnapshotName() {
 
 /** What a reset, a restore or an upload replaces. */
 export const lossText = () =>
-  `Replaces everything in the cluster: ${plural(model.nodes.size, "node")}, ${plural(model.pools.length, "node pool")} and ${plural(model.jobs.size, "job")}. To keep them, save a snapshot first.${
+  `Replaces everything in the cluster${clusterName() ? ` ${clusterName()}` : ""}: ${plural(model.nodes.size, "node")}, ${plural(model.pools.length, "node pool")} and ${plural(model.jobs.size, "job")}. To keep them, save a snapshot first.${
     model.cluster?.Acl ? " Each ACL token that the new state does not have stops working, including the management token." : ""}`;
 
 const resetText = "A reset to a seed also removes the fault rules, the requests and the history, and returns the clock and the cluster's options to the server's settings.";

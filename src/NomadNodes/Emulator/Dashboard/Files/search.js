@@ -1,9 +1,10 @@
 // @ts-check
-// The search for nodes. Letter case and outer spaces do not matter.
+// The search for nodes and node pools. Letter case and outer spaces do not matter.
 import { model } from "./feed.js";
 import { filterString } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
+/** @typedef {import("./feed.js").Pool} Pool */
 
 const fields = /** @type {const} */ (["Name", "ID", "NodePool"]);
 
@@ -18,6 +19,10 @@ export function searchTest(text) {
 
 /** The same search as a filter of Nomad's API. @param {string} text @returns {string} */
 export const searchFilter = text => `(${fields.map(field => `${field} matches ${filterString(`(?i)${patternOf(text)}`)}`).join(" or ")})`;
+
+/** The pools with a text in their name, description or metadata. @param {string} text @returns {Pool[]} */
+export const findPools = text => model.pools.filter(pool =>
+  [pool.Name, pool.Description, ...Object.entries(pool.Meta ?? {}).flat()].some(part => part.toLowerCase().includes(text.toLowerCase())));
 
 /** The nodes that have the text as their whole name or ID. Those in the same letter case win. @param {string} text @returns {FeedNode[]} */
 export function nodesCalled(text) {

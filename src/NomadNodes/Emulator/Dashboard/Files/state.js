@@ -1,12 +1,18 @@
 // @ts-check
 // <nn-state>: seeds, named snapshots, clusters, and the whole state as a file.
-import { act, announce, cluster, curl, readForAction, request } from "./api.js";
+import { act, announce, curl, readForAction, request } from "./api.js";
+import { clusterName, pageOf } from "./clusters.js";
 import { ask, confirm } from "./dialog.js";
 import { model } from "./feed.js";
 import { describeFile } from "./file-content.js";
 import { html, render } from "./html.js";
 import { lossText, newSnapshotName, onSeeds, reset, restore, seeds, seedsError } from "./restore.js";
 import { plural } from "./text.js";
+
+/** @param {string} name Empty for the default cluster. */
+const clusterRow = name => html`<tr data-key="cluster ${name}">
+  <td class="wide">${name === clusterName() ? html`<b>${name || "default cluster"}</b>` : html`<a href="${pageOf(name)}#state">${name || "default cluster"}</a>`}</td>
+  <td class="actions">${name && html`<button data-do="delete" value="${name}">Delete…</button>`}</td></tr>`;
 
 customElements.define("nn-state", class extends HTMLElement {
   connectedCallback() {
@@ -38,9 +44,8 @@ customElements.define("nn-state", class extends HTMLElement {
         <p class="hint">A file has no machines: after an upload, no machine is off, silent, unreachable or booting. A snapshot has them.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
       <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>
-        <table><tr data-key=" default"><td class="wide">${cluster ? html`<a href="?#state">default cluster</a>` : html`<b>default cluster</b>`}</td><td></td></tr>${model.clusters.map(name => html`
-          <tr data-key="${name}"><td class="wide">${name === cluster ? html`<b>${name}</b>` : html`<a href="?cluster=${encodeURIComponent(name)}#state">${name}</a>`}</td><td class="actions"><button data-do="delete" value="${name}">Delete…</button></td></tr>`)}</table>
-        <footer><button data-do="create">Create a cluster…</button></footer></section>
+        ${info?.AtOwnPort ? html`<p>This port reaches only the cluster <b>${info.Name}</b>. To manage clusters, open the server's own address.</p>` : html`
+          <table>${["", ...model.clusters].map(clusterRow)}</table><footer><button data-do="create">Create a cluster…</button></footer>`}</section>
       <section class="card"><h2>This server</h2>
         ${info && html`<dl><dt>Version</dt><dd>${info.Version}</dd><dt>Edition</dt><dd>${info.Edition}</dd><dt>ACLs</dt><dd>${info.Acl ? "on" : "off"}</dd><dt>Simulation</dt><dd>${info.Simulation}</dd></dl>`}
         <footer><a href="/v1/nodes?pretty">Nodes as JSON</a></footer></section>`);
@@ -55,7 +60,7 @@ customElements.define("nn-state", class extends HTMLElement {
       case "delete": {
         const nodes = await request("/v1/nodes", { cluster: name, ifDenied: "fail" }).then(response => response.json()).catch(() => null);
         const text = `Removes this cluster with ${nodes ? plural(nodes.length, "node") : "its nodes"} and all of its jobs and snapshots.`;
-        if (await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", `/_emulator/clusters/${name}`)) && name === cluster) location.search = "";
+        if (await confirm(`Delete ${name}`, text, "Delete", () => act("DELETE", `/_emulator/clusters/${name}`)) && name === clusterName()) location.href = `${pageOf("")}#state`;
         break;
       }
       case "save": {
@@ -76,7 +81,7 @@ customElements.define("nn-state", class extends HTMLElement {
         if (!response) break;
         // Not parsed: JavaScript would round times in nanoseconds.
         const file = await response.blob();
-        const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: `${cluster ?? "cluster"}.json` });
+        const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: `${clusterName() || "cluster"}.json` });
         link.click();
         URL.revokeObjectURL(link.href);
         announce([curl("GET", "/_emulator/state")]);

@@ -11,6 +11,9 @@ export const listText = (names, most = 50) =>
 /** Sorts web-2 before web-10. */
 export const compareNames = new Intl.Collator("en", { numeric: true }).compare;
 
+/** @param {{Name: string}} a @param {{Name: string}} b */
+export const byName = (a, b) => compareNames(a.Name, b.Name);
+
 /** @param {number} megabytes */
 export const sizeText = megabytes => megabytes >= 1024 ? `${rounded(megabytes / 1024)} GB` : `${megabytes} MB`;
 
@@ -56,6 +59,10 @@ export function durationText(seconds) {
   }
   return parts.slice(0, 2).join(" ");
 }
+
+/** A duration as this page writes it, such as 1d 2h or 20 ms, in the form that the server reads. @param {string} text */
+export const goDuration = text =>
+  text.replace(/\s*([a-z]+)\s*/g, "$1").replace(/(\d+(?:\.\d+)?)d/g, (_, days) => `${Number(days) * 24}h`);
 
 /** Nanoseconds of a duration such as 1h30m; null if it is not valid. @param {string} text */
 export function nanoseconds(text) {

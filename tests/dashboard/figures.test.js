@@ -1,0 +1,90 @@
+// The figures and verdicts of the page are those of the server, with each kind of clock.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { open, start } from "./server.js";
+import { click, drainPool, main, runWeb, submitDialog, tab, visit, web, withPage } from "./steps.js";
+
+withPage("the time below the count grows with a running clock, also without a drain", async (page, server) => {
+  await drainPool(server, -1);
+  await server.send("POST", "/_emulator/clock/advance", { By: "61s" });
+  await tab(page, "History");
+  const row = main(page).getByRole("row", { name: "webapp" });
+  await row.getByText("1m below").waitFor();
+  await main(page).getByText("ended by force").first().waitFor();
+  await server.send("PUT", "/_emulator/clock", { Mode: "real" });
+  await row.getByText(/^1m ([3-9]|\d\d)s below/).waitFor();
+
+  await server.send("PUT", "/_emulator/clock", { Mode: "manual" });
+  const { TimeBelow } = (await server.send("GET", "/_emulator/history")).Groups.find(group => group.JobID === "webapp");
+  await row.getByText(`1m ${Math.round(/^1m([\d.]+)s$/.exec(TimeBelow)[1])}s below`).waitFor();
+});
+
+withPage("a forced drain is called so", async (page, server) => {
+  const { NodeID } = await runWeb(server);
+  await server.send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+  await visit(page, server, `drains?node=${NodeID}`);
+  await click(page, "Force…");
+  await submitDialog(page, {}, "Force");
+  await main(page).getByRole("cell", { name: "forced", exact: true }).waitFor();
+  await page.getByRole("complementary", { name: "Node" }).getByText("forced", { exact: true }).waitFor();
+  assert.doesNotMatch(await page.locator(".columns").innerText(), /no deadline|at a time/);
+});
+
+withPage("a sysbatch job has finished only if its allocations have completed", async (page, server) => {
+  await runWeb(server);
+  for (const [ID, ClientStatus] of [["good", "complete"], ["bad", "failed"]]) {
+    await server.send("PUT", "/v1/jobs", { Job: { ...web, ID, Type: "sysbatch", TaskGroups: [{ ...web.TaskGroups[0], Count: 1 }] } });
+    await server.send("POST", "/_emulator/clock/advance", { By: "2s" });
+    for (const { NodeID } of await server.send("GET", `/v1/job/${ID}/allocations`)) {
+      await server.send("PUT", `/_emulator/node/${NodeID}/client`, { Step: "set", Job: ID, ClientStatus });
+    }
+  }
+
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  await visit(page, server, "jobs");
+  await main(page).locator("tr:not(.error)", { hasText: "good" }).getByText("finished").waitFor();
+  const bad = main(page).locator("tr.error", { hasText: "bad" });
+  await bad.getByText("0 of 3").waitFor();
+  assert.doesNotMatch(await bad.innerText(), /finished/);
+});
+
+withPage("Run says what it starts, and keeps the scale after a reload", async (page, server) => {
+  const run = page.getByRole("button", { name: "Run" });
+  assert.equal(await run.getAttribute("title"), "Let the clock run in real time");
+  await server.send("PUT", "/_emulator/clock", { Mode: "scaled", Scale: 10 });
+  await click(page, "Pause");
+  await run.waitFor();
+  await page.reload();
+  assert.equal(await run.getAttribute("title"), "Let the clock run at 10 times the real speed");
+  await run.click();
+  await page.getByText("× 10").waitFor();
+});
+
+withPage("only a missing path is listed as one", async (page, server) => {
+  await server.send("POST", "/_emulator/faults", { Path: "/v1/jobs", Status: 501 });
+  for (const path of ["/v1/job/none", "/v1/jobs", "/v1/nope?a=1", "/v1/nope", "/v1/volume/csi/a/detach"]) {
+    await fetch(server.address + path, { method: path.includes("volume") ? "DELETE" : "GET" });
+  }
+
+  await tab(page, "Requests");
+  await main(page).getByRole("row", { name: "detach" }).getByText("501", { exact: true }).waitFor();
+  const { Unknown } = (await server.send("GET", "/_emulator")).Requests;
+  const shown = await page.locator(".unknown li").allInnerTexts();
+  assert.deepEqual(shown, Object.entries(Unknown).map(([path, count]) => `${path} ${count === 1 ? "1 time" : `${count} times`}`));
+  assert.equal(shown.length, 2);
+});
+
+test("the errors of a stopped server go when it is back", async t => {
+  let server = await start();
+  const { page, close } = await open();
+  t.after(() => Promise.all([close(), server.stop()]));
+  await visit(page, server, "fleet?as=list");
+  await server.stop();
+  await click(page, "+1m");
+  await click(page, "nomad-4");
+  const errors = page.getByText("does not respond. Check that it runs");
+  await errors.nth(1).waitFor();
+  server = await start({ port: server.port });
+  await errors.first().waitFor({ state: "detached" });
+  await page.getByRole("complementary", { name: "Node" }).getByText("Datacenter", { exact: true }).waitFor();
+});
