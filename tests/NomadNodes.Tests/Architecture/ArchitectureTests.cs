@@ -12,9 +12,8 @@ public sealed class ArchitectureTests
         "Events", "Jobs", "ServiceDiscovery", "Nodes", "NodePools", "Deployments", "Allocations", "Evaluations", "Simulation", "Agent",
         "Emulator/Binding", "Emulator/Requests", "Emulator/Journal", "Emulator/Seeding", "Emulator/Allocations", "Emulator/Clutter",
         "Emulator/Nodes", "Emulator/Replacements", "Emulator/Faults", "Emulator/Conditions", "Emulator/Warnings", "Emulator/Clock",
-        "Emulator/Clusters", "Emulator/Explanations", "Emulator/Sweeps", "Emulator/Checks", "Emulator/Injection", "Emulator/Steps",
-        "Emulator/Traffic", "Emulator/History", "Emulator/Rehearsals", "Emulator/Scripts", "Emulator/Feed", "Emulator/Dashboard",
-        "Emulator/Pages", "Emulator/Api",
+        "Emulator/Clusters", "Emulator/Explanations", "Emulator/Sweeps", "Emulator/Steps", "Emulator/Traffic", "Emulator/History",
+        "Emulator/Rehearsals", "Emulator/Scripts", "Emulator/Feed", "Emulator/Dashboard", "Emulator/Pages", "Emulator/Api",
         "Hosting",
     ];
 
@@ -30,11 +29,13 @@ public sealed class ArchitectureTests
             .Select(line => line.Split('`')[1])
             .Where(Order.Contains));
 
+    /// <summary>Inside Emulator, endpoints and their descriptions may use any folder, so that each lies with its subject.</summary>
     [Fact]
     public void Folder_UsesOnlyFoldersBeforeIt() => Assert.Empty(
         from file in SourceFile.All
         from used in file.UsedFolders
         where Array.IndexOf(Order, used) > Array.IndexOf(Order, file.Folder)
+        where !((file.IsEndpoint || file.IsDocs) && IsInEmulator(file.Folder) && IsInEmulator(used))
         select $"{file.Path} uses {used}");
 
     [Theory]
@@ -86,6 +87,8 @@ public sealed class ArchitectureTests
 
         Assert.DoesNotContain(SourceFile.All, file => !file.IsEndpoint && !file.IsDocs && file.Words.Overlaps(endpoints));
     }
+
+    private static bool IsInEmulator(string folder) => folder.StartsWith("Emulator/", StringComparison.Ordinal);
 
     private static IEnumerable<SourceFile> FilesWith(string text) =>
         SourceFile.All.Where(file => file.Text.Contains(text, StringComparison.Ordinal));

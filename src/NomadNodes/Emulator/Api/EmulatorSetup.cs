@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using NomadNodes.Emulator.Checks;
 using NomadNodes.Emulator.Clock;
 using NomadNodes.Emulator.Clutter;
 using NomadNodes.Emulator.Conditions;

@@ -6,6 +6,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Emulator.Faults;
 
 /// <summary>The condition that a fault rule starts, and the body of PUT /_emulator/condition. Missing members are false.</summary>
+/// <remarks>It is not in Conditions, because that folder uses the rules, which contain this type.</remarks>
 internal sealed class ConditionRequest : IControlRequest<ConditionRequest>
 {
     public const string NoSpan = "For: '{PropertyValue}' is not a valid duration. Use more than 0s and at most 8760h, such as 1m.";

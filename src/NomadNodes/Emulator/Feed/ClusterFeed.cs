@@ -3,7 +3,7 @@ using System.Text.Json;
 using NomadNodes.Emulator.Binding;
 using NomadNodes.Emulator.Clusters;
 using NomadNodes.Emulator.Conditions;
-using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Emulator.Warnings;

@@ -1,4 +1,4 @@
-using NomadNodes.Emulator.Injection;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Warnings;
 
 namespace NomadNodes.Emulator.Feed;

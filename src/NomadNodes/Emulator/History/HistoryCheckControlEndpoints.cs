@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Checks;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.State;

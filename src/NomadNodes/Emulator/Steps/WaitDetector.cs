@@ -1,7 +1,6 @@
 using NomadNodes.Emulator.Clock;
 using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
-using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Requests;
 using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Errors;

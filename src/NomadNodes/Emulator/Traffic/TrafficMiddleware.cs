@@ -1,7 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
-using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Requests;

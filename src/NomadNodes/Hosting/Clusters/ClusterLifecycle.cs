@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Logging;
 using NomadNodes.Emulator.Conditions;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.History;
-using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Replacements;

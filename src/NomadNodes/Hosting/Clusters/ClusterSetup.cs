@@ -7,7 +7,6 @@ using NomadNodes.Emulator.Clusters;
 using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.History;
-using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Emulator.Requests;

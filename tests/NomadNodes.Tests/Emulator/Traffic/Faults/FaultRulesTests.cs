@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Emulator.Faults;
-using NomadNodes.Emulator.Injection;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Requests;
 using NomadNodes.Model;

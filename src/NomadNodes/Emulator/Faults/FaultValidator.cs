@@ -1,11 +1,10 @@
 using FluentValidation;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator.Injection;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>Validates a fault rule.</summary>
 internal sealed class FaultValidator : AbstractValidator<FaultRequest>

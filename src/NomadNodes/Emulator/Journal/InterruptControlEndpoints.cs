@@ -2,11 +2,11 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
+using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
-using NomadNodes.Emulator.Journal;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Conditions;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The endpoint that closes the connections of blocking queries and event streams.</summary>
 internal static class InterruptControlEndpoints

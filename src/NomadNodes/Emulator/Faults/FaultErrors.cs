@@ -1,7 +1,7 @@
 using NomadNodes.Errors;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator.Injection;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>The errors of fault rules.</summary>
 internal static class FaultErrors

@@ -2,10 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Faults;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator.Injection;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>A fault rule in a request. Durations are texts in Go's form.</summary>
 internal class FaultRequest

@@ -2,10 +2,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Checks;
+namespace NomadNodes.Emulator.Journal;
 
 /// <summary>The endpoints that give a verdict on the recorded requests. They give none if the journal lacks the evidence.</summary>
 internal static class RequestCheckControlEndpoints

@@ -2,13 +2,12 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Checks;
-using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Errors;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Injection;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>The endpoints that manage fault rules.</summary>
 internal static class FaultControlEndpoints

@@ -1,8 +1,7 @@
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Explanations;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Checks;
+namespace NomadNodes.Emulator.Explanations;
 
 /// <summary>The API document of the endpoint that explains a timeout.</summary>
 internal static class ExplanationDocs

@@ -1,5 +1,4 @@
 using System.Globalization;
-using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Requests;
 using NomadNodes.Errors;
@@ -7,7 +6,7 @@ using NomadNodes.Model;
 using NomadNodes.Simulation;
 using NomadNodes.State;
 
-namespace NomadNodes.Emulator.Injection;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>
 /// The fault rules of one cluster in their order. If there are none, the cost of a request is one comparison. This type is thread-safe.

@@ -1,8 +1,7 @@
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Checks;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>The API document of the endpoints of the warnings.</summary>
 internal static class WarningDocs

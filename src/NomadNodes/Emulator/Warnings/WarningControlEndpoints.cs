@@ -2,11 +2,11 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Warnings;
+using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
-namespace NomadNodes.Emulator.Checks;
+namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>The endpoints of the warnings about the mistakes of clients.</summary>
 internal static class WarningControlEndpoints

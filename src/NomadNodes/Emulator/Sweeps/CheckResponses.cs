@@ -1,11 +1,10 @@
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Emulator.Binding;
 using NomadNodes.Emulator.Explanations;
-using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 using NomadNodes.Settings;
 
-namespace NomadNodes.Emulator.Checks;
+namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>Creates the responses to checks, and tells a sweep their results.</summary>
 internal sealed class CheckResponses(RunStory story, ServerSweep sweep, ClusterName cluster)

@@ -1,7 +1,7 @@
 using NomadNodes.Emulator.Binding;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Injection;
+namespace NomadNodes.Emulator.Faults;
 
 /// <summary>The API document of the endpoints that manage fault rules.</summary>
 internal static class FaultDocs

@@ -2,11 +2,10 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Explanations;
 using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Http;
 
-namespace NomadNodes.Emulator.Checks;
+namespace NomadNodes.Emulator.Explanations;
 
 /// <summary>The endpoint that says why a test may still be waiting.</summary>
 internal static class ExplanationControlEndpoints
