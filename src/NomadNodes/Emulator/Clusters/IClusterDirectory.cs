@@ -26,10 +26,6 @@ internal interface IClusterDirectory
     /// <exception cref="Settings.SettingsException">The seed is not valid.</exception>
     Task<Outcome<Uri>> AddAsync(string name, NewClusterOptions options, string host);
 
-    /// <summary>Calls a service of a temporary cluster, which is empty, has a manual clock, and gets no requests.</summary>
-    Task<TResult> RehearseAsync<TService, TResult>(DateTimeOffset start, SimulationSettings simulation, Func<TService, Task<TResult>> run)
-        where TService : notnull;
-
     /// <summary>
     /// Removes a cluster after ending its blocking queries and event streams. If the request was sent to the same cluster, its response is
     /// sent first.

@@ -1,6 +1,5 @@
 using NomadNodes.Allocations;
 using NomadNodes.Emulator.Binding;
-using NomadNodes.Emulator.Clusters;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Errors;
 using NomadNodes.Model;
@@ -11,7 +10,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator.Rehearsals;
 
 /// <summary>Rehearses a drain of this cluster with a fixed series of random seeds and orders, and reports the worst run.</summary>
-internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory clusters)
+internal sealed class RehearsalSeries(StateReplacer replacer, IRehearsalClusters clusters)
 {
     /// <param name="request">A valid request.</param>
     public async Task<Outcome<RehearsalReport>> RunAsync(RehearseRequest request, RehearsalOptions options, CancellationToken cancellation)
@@ -35,7 +34,7 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory 
             var report = await clusters.RehearseAsync(
                 saved.Parts.Time!.Value,
                 settings with { Seed = number },
-                (Rehearsal rehearsal) => rehearsal.RunAsync(saved, order, drain, request.ParsedLongest, cancellation));
+                rehearsal => rehearsal.RunAsync(saved, order, drain, request.ParsedLongest, cancellation));
             runs.Add(new RehearsalRun(report, order));
         }
 
@@ -66,6 +65,13 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IClusterDirectory 
         $"The length of {CountText.Of(jobs, "batch job")} is unknown. " + (settings.EndlessJobs is null
             ? $"Such work ends after {DurationText.Of(settings.BatchDuration)}, the value of Simulation:BatchDuration."
             : "Such work keeps running, unless --Simulation:BatchDuration gives it a length.");
+}
+
+/// <summary>Provides the temporary clusters in which rehearsals run.</summary>
+internal interface IRehearsalClusters
+{
+    /// <summary>Runs a rehearsal in a new cluster, which is empty, has a manual clock, and gets no requests.</summary>
+    Task<RehearsalReport> RehearseAsync(DateTimeOffset start, SimulationSettings simulation, Func<Rehearsal, Task<RehearsalReport>> run);
 }
 
 /// <summary>What differs between the command and the endpoint.</summary>

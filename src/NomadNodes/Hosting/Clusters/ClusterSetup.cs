@@ -8,6 +8,7 @@ using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.History;
 using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Emulator.Requests;
 using NomadNodes.Emulator.Seeding;
@@ -36,6 +37,7 @@ internal static class ClusterSetup
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()
         .AddSingleton<IClusterDirectory>(static root => root.Get<ClusterDirectory>())
+        .AddSingleton<IRehearsalClusters>(static root => root.Get<ClusterDirectory>())
         .AddSingleton<DefaultCluster>()
         .AddHostedService(static root => root.Get<DefaultCluster>())
         .AddScoped<ClusterLifecycle>()
