@@ -49,6 +49,7 @@ internal static class EmulatorSetup
         .AddScoped<ClusterPoints>()
         .AddScoped<ClusterFailure>()
         .AddScoped<RequestRecorder>()
+        .AddScoped<FaultSelector>()
         .AddScoped<SelectorCheck>()
         .AddScoped<RunHistory>()
         .AddScoped<Explainer>()

@@ -4,7 +4,6 @@ using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Requests;
-using NomadNodes.Emulator.Sweeps;
 using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.Nodes;
@@ -23,9 +22,7 @@ internal sealed class TrafficMiddleware(
     RouteNames routes,
     NodeClientFinder machines,
     SilentMachines silent,
-    FaultRules faults,
-    ClusterPoints points,
-    ConditionChanges condition,
+    FaultSelector faults,
     ClientCalls calls,
     OpenRequests open,
     LoopWarnings loops,
@@ -84,14 +81,11 @@ internal sealed class TrafficMiddleware(
         // What follows can outlast a pause of the clock: the first request builds the table of routes, and a rule can wait for the body.
         exchange.Begun = open.Begin();
         request.Route = routes.Of(request.Target);
-        if (silent.Contains(request.Machine))
-        {
-            // The call closes the connection. No rule responds in its place, and no planned failure is used up.
-            return ServeAsync(exchange, next);
-        }
-
-        var planned = points.Arrive(context, request);
-        return planned is null && faults.IsEmpty ? ServeAsync(exchange, next) : ServeWithRulesAsync(exchange, planned, next);
+        // The call to a silent machine closes the connection. No rule responds in its place, and no planned failure is used up.
+        var selection = silent.Contains(request.Machine) ? default : faults.SelectAsync(context, request);
+        return selection.IsCompletedSuccessfully
+            ? ServeAsync(exchange, selection.Result, next)
+            : ServeAfterAsync(selection, exchange, next);
     }
 
     private async Task AdmitAfterStepAsync(Exchange exchange, RequestDelegate next)
@@ -100,79 +94,12 @@ internal sealed class TrafficMiddleware(
         await AdmitAsync(exchange, next);
     }
 
-    /// <param name="planned">The failure that a sweep has planned for the request, or null.</param>
-    private async Task ServeWithRulesAsync(Exchange exchange, AppliedFault? planned, RequestDelegate next)
+    private async Task ServeAfterAsync(ValueTask<AppliedFault?> selection, Exchange exchange, RequestDelegate next) =>
+        await ServeAsync(exchange, await selection, next);
+
+    private Task ServeAsync(Exchange exchange, AppliedFault? fault, RequestDelegate next)
     {
-        exchange.Fault = await SelectFaultAsync(exchange.Context, exchange.Request, planned);
-        await StartTroubleAsync(exchange.Context, planned);
-        await StartTroubleAsync(exchange.Context, exchange.Fault);
-        await ServeAsync(exchange, next);
-    }
-
-    /// <summary>Selects the fault that decides the response: the planned failure, or a rule of the test.</summary>
-    private async ValueTask<AppliedFault?> SelectFaultAsync(HttpContext context, ClassifiedRequest request, AppliedFault? planned)
-    {
-        if (planned is null or { Rule.StartsTrouble: true })
-        {
-            return await MatchRuleAsync(context, request);
-        }
-
-        // A match uses up a rule, so the rules are asked only if the planned failure could let a refused request take effect.
-        if (planned.Rule.RefusesRequest || !faults.List().Any(count => count.Rule.RefusesRequest))
-        {
-            return planned;
-        }
-
-        var own = await MatchRuleAsync(context, request);
-        if (own is not { Rule.RefusesRequest: true })
-        {
-            own?.Withdraw();
-            return planned;
-        }
-
-        points.Postpone();
-        return own;
-    }
-
-    private async ValueTask<AppliedFault?> MatchRuleAsync(HttpContext context, ClassifiedRequest request)
-    {
-        var token = recorder.TokenOf(context.Request);
-        var sent = new ArrivedRequest(0, context.Request.Method, request.Target, [.. context.Request.Headers], token)
-        {
-            Route = request.Route,
-        };
-        if (!faults.NeedsBody(sent))
-        {
-            return faults.Match(request, sent);
-        }
-
-        var body = new SentBody(context, entry: null, detectors: null);
-        await UnreadBody.TakeAsync(context, body);
-        return faults.Match(request, sent, JournalBody.Of(body.Bytes));
-    }
-
-    private async ValueTask StartTroubleAsync(HttpContext context, AppliedFault? fault)
-    {
-        if (fault is not { Rule.StartsTrouble: true })
-        {
-            return;
-        }
-
-        // The start fails if the cluster was reset or is stopping. The request then gets the usual error for that.
-        var start = condition.TryStartAsync(fault.Rule);
-        await ((Task)start).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (start is { IsCompletedSuccessfully: true, Result: true })
-        {
-            fault.Confirm();
-            if (fault.Rule.Election)
-            {
-                context.Features.Set(new ElectionAtRequest());
-            }
-        }
-    }
-
-    private Task ServeAsync(Exchange exchange, RequestDelegate next)
-    {
+        exchange.Fault = fault;
         Begin(exchange);
         var response = RespondAsync(exchange, next);
         if (!response.IsCompletedSuccessfully)
@@ -308,23 +235,5 @@ internal sealed class TrafficMiddleware(
         public JournalEntry? Entry { get; set; }
 
         public SentBody? Body { get; set; }
-    }
-
-    /// <summary>Keeps the body until the request ends, also if the journal is disabled.</summary>
-    /// <param name="detectors">They see the body once, also if a held request reads it again.</param>
-    private sealed class SentBody(HttpContext context, JournalEntry? entry, Detectors? detectors) : IBodyRecorder
-    {
-        public ReadOnlyMemory<byte> Bytes { get; private set; }
-
-        public void Take(ReadOnlyMemory<byte> body)
-        {
-            if (Bytes.IsEmpty)
-            {
-                detectors?.OnBodyRead(context, body);
-            }
-
-            Bytes = body;
-            entry?.Take(body);
-        }
     }
 }
