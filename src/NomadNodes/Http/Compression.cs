@@ -10,7 +10,7 @@ internal static class Compression
     internal static readonly byte[] GzipHeader = [0x1F, 0x8B, 8, 0, 0, 0, 0, 0, 0, 0xFF];
 
     // The output of Go's compressors for an empty input: one empty stored block.
-    internal static readonly byte[] EmptyDeflate = [1, 0, 0, 0xFF, 0xFF];
+    private static readonly byte[] EmptyDeflate = [1, 0, 0, 0xFF, 0xFF];
     private static readonly byte[] EmptyGzip = [.. GzipHeader, .. EmptyDeflate, 0, 0, 0, 0, 0, 0, 0, 0];
 
     /// <summary>Gets the compressed form of an empty body: 23 bytes of gzip or 5 bytes of deflate.</summary>

@@ -46,24 +46,3 @@ internal sealed class JoinedBlocks : IBody
 
     private static byte[] Stored(char character, bool isLast = false) => [isLast ? (byte)1 : (byte)0, 1, 0, 0xFE, 0xFF, (byte)character];
 }
-
-/// <summary>A body that was compressed before as one block.</summary>
-/// <param name="block">The whole body.</param>
-/// <param name="coding">The coding. Deflate has no zlib wrapper.</param>
-internal readonly struct SingleBlock(DeflatedBlock block, ContentCoding coding) : IBody
-{
-    private readonly byte[] _header = coding == ContentCoding.Gzip ? Compression.GzipHeader : [];
-    private readonly byte[] _trailer = coding == ContentCoding.Gzip ? new Crc32(block.Checksum, (uint)block.Length).ToTrailer() : [];
-
-    public long Length => _header.Length + block.Bytes.Length + Compression.EmptyDeflate.Length + _trailer.Length;
-
-    public int Count => 4;
-
-    public ReadOnlyMemory<byte> this[int piece] => piece switch
-    {
-        0 => _header,
-        1 => block.Bytes,
-        2 => Compression.EmptyDeflate,
-        _ => _trailer,
-    };
-}

@@ -1,14 +1,14 @@
 using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Errors;
-using NomadNodes.State;
 
 namespace NomadNodes.Http;
 
 /// <summary>Counts the requests of a cluster and the unknown paths. This type is thread-safe.</summary>
+/// <remarks>A reset keeps the counts, so that a suite can read them at its end.</remarks>
 /// <param name="secrets">Removes secrets from the paths.</param>
 /// <param name="observers">They learn of each request for a missing feature.</param>
-internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplementedObserver> observers) : IStatefulService
+internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplementedObserver> observers)
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -50,11 +50,6 @@ internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplem
         {
             observer.OnNotImplemented(context, feature);
         }
-    }
-
-    /// <summary>The counters cover the time since the start or the restart, so that a suite can read them at its end.</summary>
-    public void OnReplaced(Replacement replacement)
-    {
     }
 
     public void CountUnknown(HttpContext context, string query = "")

@@ -60,12 +60,6 @@ internal static class ResponseWriter
     internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty) =>
         WriteJsonAsync(context, new SingleBody(json), pretty);
 
-    /// <summary>Writes the JSON of a row, which keeps a compressed block only of the form for macOS.</summary>
-    internal static Task WriteObjectAsync(HttpContext context, IStoredObject row, bool pretty) =>
-        !HasLinuxJson(context) && CodingOfKeptBlocks(context, pretty) is not ContentCoding.None and var coding
-            ? WriteBlocksAsync(context, new SingleBlock(row.Compressed, coding), coding)
-            : WriteJsonAsync(context, row.Full, pretty);
-
     /// <summary>Writes a JSON array.</summary>
     /// <param name="context">The request.</param>
     /// <param name="slices">
@@ -80,9 +74,15 @@ internal static class ResponseWriter
         }
 
         var pieces = HasLinuxJson(context) ? stored.ConvertedBy(LinuxJson.Of) : stored;
-        return pieces.HasCompressedPieces && CodingOfKeptBlocks(context, pretty) is not ContentCoding.None and var coding
-            ? WriteBlocksAsync(context, new JoinedBlocks(pieces, coding), coding)
-            : SendAsync(context, new ListBody(pieces), pretty);
+        // Leaves keep compressed blocks only of their compact JSON.
+        var coding = pretty || !pieces.HasCompressedPieces ? ContentCoding.None : ContentCodings.WantedBy(context.Request);
+        if (coding is ContentCoding.None)
+        {
+            return SendAsync(context, new ListBody(pieces), pretty);
+        }
+
+        context.Response.Headers.ContentType = Json;
+        return BodySender.SendCompressedAsync(context, new JoinedBlocks(pieces, coding), coding);
     }
 
     /// <summary>Writes a JSON body that a callback creates.</summary>
@@ -116,17 +116,6 @@ internal static class ResponseWriter
     {
         context.Response.Headers.ContentType = Json;
         return pretty ? WriteIndentedAsync(context, body) : BodySender.SendAsync(context, body);
-    }
-
-    // Rows and leaves keep compressed blocks only of their compact JSON.
-    private static ContentCoding CodingOfKeptBlocks(HttpContext context, bool pretty) =>
-        pretty ? ContentCoding.None : ContentCodings.WantedBy(context.Request);
-
-    private static Task WriteBlocksAsync<TBody>(HttpContext context, TBody blocks, ContentCoding coding)
-        where TBody : IBody
-    {
-        context.Response.Headers.ContentType = Json;
-        return BodySender.SendCompressedAsync(context, blocks, coding);
     }
 
     private static async Task WriteIndentedAsync<TBody>(HttpContext context, TBody body)

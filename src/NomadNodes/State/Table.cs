@@ -78,7 +78,6 @@ internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byt
 
     private byte[]? _element;
     private byte[]? _full;
-    private DeflatedBlock? _compressed;
     private byte _elementReads;
     private byte _reads;
 
@@ -98,9 +97,6 @@ internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byt
 
     /// <summary>Gets the same and always keeps it, for results that blocked readers hold. Each would otherwise hold a copy.</summary>
     public ReadOnlyMemory<byte> CachedFull => _full ??= writeFull(Record);
-
-    /// <summary>Gets <see cref="Full"/> in its compressed form.</summary>
-    public DeflatedBlock Compressed => _compressed ??= DeflatedBlock.Of(Full.Span);
 
     // Only the length is kept, because many versions are never listed.
     public int Weight { get; } = writeElement(record).Length;

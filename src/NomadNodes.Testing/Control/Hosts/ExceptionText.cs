@@ -10,7 +10,7 @@ internal static class ExceptionText
     /// <summary>Gets the message. That of an exception which is no assertion is followed by its type and its place.</summary>
     public static string Of(Exception error)
     {
-        var cause = error.InnerException is { } inner && IsReport(error) ? inner : error;
+        var cause = error.InnerException is { } inner && ServiceFailure.IsReport(error) ? inner : error;
         return IsAssertion(cause.GetType()) ? error.Message : $"{error.Message}\nThe exception is {TypeAndPlace(cause)}.";
     }
 
@@ -27,9 +27,6 @@ internal static class ExceptionText
             _ => $"{type} {new StackTrace(frame).ToString().Trim()}",
         };
     }
-
-    private static bool IsReport(Exception error) => error is NomadAssertionException
-        || (error is OperationCanceledException && error.Message.StartsWith(ServiceFailure.Cancelled, StringComparison.Ordinal));
 
     // The fixture references no test framework. All but xUnit have this word in the names of their exceptions.
     private static bool IsAssertion(Type type) => type == typeof(NomadTimeoutException)

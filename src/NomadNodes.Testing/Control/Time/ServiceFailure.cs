@@ -6,8 +6,7 @@ namespace NomadNodes.Testing.Control;
 /// <summary>Reports a service that has failed, with the last requests that have not succeeded. It does not choose a cause.</summary>
 internal static class ServiceFailure
 {
-    public const string Cancelled = "The service was cancelled: ";
-
+    private const string ReportMark = "NomadNodes.Report";
     private const int MaxShown = 5;
 
     public static async Task<NomadAssertionException> ReportAsync(ServerLink link, Exception failure, CancellationToken stop) =>
@@ -19,11 +18,16 @@ internal static class ServiceFailure
     /// </summary>
     public static async Task<Exception> ReportCancellationAsync(ServerLink link, OperationCanceledException cause, CancellationToken stop)
     {
-        var message = await AddRequestsAsync(link, Cancelled + cause.Message, stop);
-        return cause is TaskCanceledException
+        var message = await AddRequestsAsync(link, $"The service was cancelled: {cause.Message}", stop);
+        var report = cause is TaskCanceledException
             ? new TaskCanceledException(message, cause, cause.CancellationToken)
             : new OperationCanceledException(message, cause, cause.CancellationToken);
+        report.Data[ReportMark] = true;
+        return report;
     }
+
+    /// <summary>Gets whether the fixture has created an exception, so that its inner one is the service's.</summary>
+    public static bool IsReport(Exception error) => error is NomadAssertionException || error.Data.Contains(ReportMark);
 
     private static async Task<string> AddRequestsAsync(ServerLink link, string message, CancellationToken stop)
     {

@@ -62,7 +62,6 @@ internal static class ClusterSetup
         .AddStateful<SigningKey>()
         .AddStateful<AgentSelf>()
         .AddStateful<AgentSchedulers>()
-        .AddStateful<RequestCounters>()
         .AddStateful<FaultRules>()
         .AddStateful<ClusterPoints>()
         .AddStateful<ClusterFailure>()

@@ -44,6 +44,12 @@ internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Jso
     public ReadOnlyMemory<byte>? Body => Row?.Full ?? Json;
 }
 
+/// <summary>An object that creates its response on demand.</summary>
+internal interface IStoredObject
+{
+    ReadOnlyMemory<byte> Full { get; }
+}
+
 /// <summary>Writes list elements that differ from the stored ones.</summary>
 internal interface IElementWriter<in T>
 {

@@ -35,11 +35,3 @@ internal sealed record DeflatedBlock(ReadOnlyMemory<byte> Bytes, uint Checksum, 
             whole[GzipHeaderSize..end].ToArray(), BinaryPrimitives.ReadUInt32LittleEndian(whole[^GzipTrailerSize..]), bytes.Length);
     }
 }
-
-/// <summary>An object that creates its response on demand, plain or compressed.</summary>
-internal interface IStoredObject
-{
-    ReadOnlyMemory<byte> Full { get; }
-
-    DeflatedBlock Compressed { get; }
-}

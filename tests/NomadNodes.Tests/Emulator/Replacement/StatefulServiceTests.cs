@@ -35,6 +35,8 @@ public sealed class StatefulServiceTests
         typeof(OpenHandshakes),
         // It only counts, and only differences of the count matter.
         typeof(HeartbeatClock),
+        // Its counts cover the time since the start.
+        typeof(RequestCounters),
         // Locks.
         typeof(StepGate), typeof(ClockDriver), typeof(Fleet),
         // Caches that check at each use which snapshot they belong to.
