@@ -122,7 +122,7 @@ public sealed class ClockProviderTests
     [Fact]
     public async Task Timer_FiresAfterTheEventsOfItsTime_AndAWatcherSeesThatTime()
     {
-        await using var nomad = await NomadServer.StartAsync(Manual);
+        await using var nomad = await NomadServer.StartAsync(o => (o.Clock, o.MetaDelay) = (ClockMode.Manual, TimeSpan.FromSeconds(7)));
         var time = nomad.Clock.Provider;
         using var http = nomad.CreateClient();
         var node = await nomad.Nodes.AddAsync();

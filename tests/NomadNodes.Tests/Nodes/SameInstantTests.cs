@@ -46,6 +46,7 @@ public sealed class SameInstantTests
     {
         "silence" => server.SendOkAsync("PUT", Agent + "/silence", """{"Silent": true}"""),
         "resume" => server.SendOkAsync("PUT", Agent + "/silence", """{"Silent": false}"""),
+        "reboot" => server.SendOkAsync("PUT", Agent + "/reboot", """{"ByService": false}"""),
         "purge" => server.SendOkAsync("PUT", Node + "/purge"),
         "snapshot" => server.SendOkAsync("PUT", "/_emulator/snapshots/s"),
         "restore" => server.SendOkAsync("POST", "/_emulator/snapshots/s/restore"),

@@ -81,7 +81,7 @@ public sealed partial class SshStandInTests : IDisposable
             .Single(line => line.Contains("systemctl stop nomad", StringComparison.Ordinal));
         var calls = CallWithBody().Matches(advice).Select(call => call.Result("send _emulator/node/$$node/$1 -X PUT -d '$2'\n")).ToList();
 
-        Assert.NotEmpty(calls);
+        Assert.Equal(2, calls.Count);
         return _scripts.RunAsync(0, $"{Setup}drain; await\n{string.Concat(calls)}sleep 2m; ssh alpha sudo reboot");
     }
 
@@ -127,6 +127,6 @@ public sealed partial class SshStandInTests : IDisposable
         Assert.Matches(@"\A(The stand-in for ssh .*\n){9}copied: joined", errors);
     }
 
-    [GeneratedRegex(@"call \[?`(\w+)`.*?`(\{.*?\})`")]
+    [GeneratedRegex(@"call \[?`(\w+)`(?: with `(\{.*?\})`)?")]
     private static partial Regex CallWithBody();
 }

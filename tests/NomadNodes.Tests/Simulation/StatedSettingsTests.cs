@@ -76,7 +76,7 @@ public sealed class StatedSettingsTests
         "JobGcThreshold" => new("1m", async run => (await run.StoppedJobAsync("6m")).State.Jobs.Count == 0),
         "JobGcInterval" => new("1m", async run => (await run.StoppedJobAsync("2m")).State.Jobs.Count == 0, JobGcThreshold: "1s"),
         "EvalGcThreshold" => new("1m", async run => (await run.StoppedJobAsync("6m")).State.Evals.Count == 0),
-        "BatchEvalGcThreshold" => new("1m", async run => (await run.StoppedJobAsync("6m", "batch")).State.Evals.Count == 0),
+        "BatchEvalGcThreshold" => new("1m", async run => !(await run.StoppedJobAsync("6m", "batch")).Allocs.Any()),
         "DeploymentGcThreshold" => new("1m", async run => (await run.StoppedJobAsync("6m")).State.Deployments.Count == 0),
         "AclTokenGcThreshold" => new("1m", async run => !await run.KeepsExpiredTokenAsync("6m")),
         _ => throw new ArgumentException($"Add a row that shows the effect of Simulation:{name}.", nameof(name)),

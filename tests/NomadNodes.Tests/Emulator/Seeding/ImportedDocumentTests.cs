@@ -128,8 +128,9 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
         Assert.Equal(await AllocationsAsync(_source), await AllocationsAsync(_server));
     }
 
+    // Without the delay, the drain of a node that has no allocations completes at once.
     private static TestServer Manual() =>
-        new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
+        new(settings => settings with { Simulation = new() { Mode = SimulationMode.Manual, DrainDelay = TimeSpan.FromHours(1) } });
 
     private static string Picked(JsonElement record, params string[] members) =>
         new JsonObject(members.Select(member => KeyValuePair.Create(member, JsonNode.Parse(record.GetProperty(member).GetRawText()))))

@@ -62,7 +62,7 @@ public sealed class OutputFileTests : IDisposable
     [SystemFact(Needs.FileModes)]
     public void Device_IsNotRegular()
     {
-        using var device = OwnerOnly.OpenSecret("/dev/null", FileMode.Open, FileShare.ReadWrite);
+        using var device = OwnerOnly.OpenSecret("/dev/null", FileMode.OpenOrCreate, FileShare.ReadWrite);
 
         Assert.False(OutputFile.IsRegular(device));
     }

@@ -77,7 +77,7 @@ public sealed class ExitInStopTests
     public async Task Task_ThatEndsAfterItsSignal_KeepsItsExitCode_AndDoesNotFail()
     {
         const string Slow = """
-            {"Name": "a", "Driver": "raw_exec", "KillTimeout": 25000000000,
+            {"Name": "a", "Driver": "mock_driver", "KillTimeout": 25000000000,
              "Config": {"run_for": "20s", "exit_code": 3, "kill_after": "1h"}}
             """;
         await using var cluster = await RunAsync("batch", 0, [Slow], new());
@@ -115,7 +115,7 @@ public sealed class ExitInStopTests
     }
 
     private static string Work(string name, int seconds, int code = 0, int delay = 0, string more = "") => $$"""
-        {"Name": "{{name}}", "Driver": "raw_exec", "ShutdownDelay": {{delay * Second}},
+        {"Name": "{{name}}", "Driver": "mock_driver", "ShutdownDelay": {{delay * Second}},
          "Config": {"run_for": "{{seconds}}s", "exit_code": {{code}} }{{more}} }
         """;
 

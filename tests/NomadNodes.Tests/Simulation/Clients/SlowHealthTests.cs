@@ -72,8 +72,8 @@ public sealed class SlowHealthTests
         {"ID": "web", "TaskGroups": [{"Name": "g",
           "Update": {"MinHealthyTime": {{Second}}, "HealthyDeadline": {{15 * Second}}, "ProgressDeadline": {{25 * Second}} },
           "ReschedulePolicy": {"Attempts": 0, "Unlimited": false},
-          "Tasks": [{"Name": "a", "Driver": "raw_exec"},
-                    {"Name": "p", "Driver": "raw_exec",
+          "Tasks": [{"Name": "a", "Driver": "mock_driver"},
+                    {"Name": "p", "Driver": "mock_driver",
                      "Lifecycle": {"Hook": "poststop", "Sidecar": {{(isSidecar ? "true" : "false")}} } }]}]}
         """;
 
