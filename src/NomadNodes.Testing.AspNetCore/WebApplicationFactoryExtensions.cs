@@ -39,7 +39,7 @@ public static class WebApplicationFactoryExtensions
     /// <param name="nomad">The server.</param>
     /// <param name="useClock">
     /// Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider, and the timeouts of its blocking queries
-    /// follow that clock, as with <see cref="NomadServiceCollectionExtensions.AddNomadClock"/>.
+    /// follow that clock, as with <see cref="ServiceCollectionExtensions.AddNomadClock"/>.
     /// </param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
     public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(

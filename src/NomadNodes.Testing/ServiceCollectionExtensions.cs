@@ -4,7 +4,7 @@ using NomadNodes.Testing.Control;
 namespace NomadNodes.Testing;
 
 /// <summary>Extends <see cref="IServiceCollection"/> for a host that a test builds.</summary>
-public static class NomadServiceCollectionExtensions
+public static class ServiceCollectionExtensions
 {
     /// <summary>
     /// Gives the service <see cref="Handles.ClockHandle.Provider"/> as its time provider. The <see cref="HttpClient.Timeout"/> of a client
