@@ -5,6 +5,7 @@ using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Rehearsals;
+using NomadNodes.Emulator.Warnings;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Model;
@@ -32,7 +33,7 @@ public sealed class StatefulServiceTests
         typeof(CurrentMode), typeof(SeededRandom), typeof(CurrentCondition), typeof(HeldRequests),
         // Requests in progress, which remove themselves.
         typeof(OpenWatches), typeof(DelayedRequests), typeof(ReleasedRequests), typeof(SimulationMiddleware), typeof(BlockedReaders),
-        typeof(OpenHandshakes),
+        typeof(OpenHandshakes), typeof(UnstatedLimitHints),
         // It only counts, and only differences of the count matter.
         typeof(HeartbeatClock),
         // Its counts cover the time since the start.

@@ -120,7 +120,7 @@ public sealed class UnstatedSettingTests : WarningTest
 
         await Server.SendOkAsync("DELETE", "/_emulator/requests");
         using var watches = await OpenAsync(Watch, 60);
-        Assert.Empty(await HintsAsync());
+        Assert.Equal(["abandoned-query"], (await HintsAsync()).Select(hint => hint.Kind));
         await Server.SendOkAsync("POST", "/_emulator/clusters/other");
         Server.Client.DefaultRequestHeaders.Host = "other.localhost";
         using var others = await OpenAsync(Watch, 60);

@@ -36,7 +36,7 @@ public sealed class JobTextsTests
 
         var lost = StringsOf(JsonNode.Parse(RealJob)).Except(StringsOf(job)).Where(one => !one.Text.Contains(Secret));
         Assert.DoesNotContain(Secret, job.ToJsonString());
-        Assert.All(lost, one => Assert.Matches(@"\.Config\.(args|mount)\[|\.RelativeDest$", one.Path));
+        Assert.All(lost, one => Assert.Matches(@"\.(Config\.args|Config\.mount|MountFlags)\[|\.RelativeDest$", one.Path));
     }
 
     [Fact]
