@@ -175,8 +175,8 @@ coverage=$(grep -oP '(?<=dotnet test --collect ")[^"]+' "$repository/docs/testin
 # The other tests do not set the key, so they would reach the default address.
 dotnet test Drainer.Tests --no-restore --filter EndpointTests --collect "$coverage" >"$log"
 printed 'Passed: +1,'
-counted=$(grep -ohP '(?<=<package name=")[^"]+' Drainer.Tests/TestResults/*/coverage.cobertura.xml)
-[ "$counted" = Drainer ] || fail "the manual's filter lets the coverage count $counted"
+counted=$(grep -ohP '(?<=<package name=")[^"]+' Drainer.Tests/TestResults/*/coverage.cobertura.xml | sort | xargs)
+[ "$counted" = "Drainer Watcher" ] || fail "the manual's filter lets the coverage count $counted"
 
 # A project with the package opens the dashboard. The stand-in for a browser passes the page back, which replaces the example's delay.
 dotnet new xunit -o Dashboard >"$log"
