@@ -1,5 +1,5 @@
 # The SDK runs on the machine that builds, and compiles for the processor of the image.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS source
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0 AS source
 ARG TARGETARCH
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1
 # The compilers end before profiling can make them faster.
@@ -41,7 +41,7 @@ COPY --from=single-file /source/file/nomadnodes /nomadnodes
 # The last stage is the default target.
 # This image has no shell, so the program checks its own health, and the folders come from the build stage.
 # Only the variant "extra" has the time zones, which periodic jobs need.
-FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled-extra
+FROM mcr.microsoft.com/dotnet/aspnet:11.0-resolute-chiseled-extra
 # COPY keeps the permissions of /data only if it copies the folder above it.
 COPY --from=build /source/image /
 ENV NOMADNODES_Http__Address=0.0.0.0

@@ -72,11 +72,11 @@ mkdir "$scratch/data"
 XDG_DATA_HOME=$scratch/data compile build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
-dotnet test "$scratch/DrainTests/bin/Debug/net10.0/DrainTests.dll" --nologo
+dotnet test "$scratch/DrainTests/bin/Debug/net11.0/DrainTests.dll" --nologo
 [ "$(XDG_DATA_HOME=$scratch/data dotnet run --no-build "$scratch/app.cs")" = "2 allocations are running" ]
 # The command for the systems that have no package.
 python3 -m zipfile -e "$packages/nomadnodes.any.$version.nupkg" "$scratch/any"
-answers dotnet "$scratch/any/tools/net10.0/any/nomadnodes.dll"
+answers dotnet "$scratch/any/tools/net11.0/any/nomadnodes.dll"
 
 # The command, installed and run without an installation. In a folder without projects, which both would look at.
 mkdir "$scratch/tools"
@@ -85,18 +85,18 @@ export NUGET_PACKAGES=$scratch/packages
 dotnet tool install nomadnodes --tool-path . --source "$packages"
 answers "$scratch/tools/nomadnodes"
 [ "$(./nomadnodes --version | sed -n 2p)" = "NomadNodes v$version+$(git -C "$repository" rev-parse HEAD)" ]
-dotnet "$scratch/bin/Debug/net10.0/PackageCheck.dll" "$packages" "$(dirname "$(find .store -name nomadnodes.dll)")"
+dotnet "$scratch/bin/Debug/net11.0/PackageCheck.dll" "$packages" "$(dirname "$(find .store -name nomadnodes.dll)")"
 [[ $(dotnet dnx "nomadnodes@$version" --yes --source "$packages" version) == *"Nomad v"* ]]
 
 export Logging__LogLevel__Default=Warning
 tests=()
 for service in "${!services[@]}"; do
     # WebApplicationFactory reads a file of the current folder, which is this one under a test runner.
-    (cd "$scratch/services/$service.Test/bin/Debug/net10.0" && exec dotnet ServiceTest.dll "$service" "${services[$service]}") &
+    (cd "$scratch/services/$service.Test/bin/Debug/net11.0" && exec dotnet ServiceTest.dll "$service" "${services[$service]}") &
     tests+=($!)
 done
 for framework in "${frameworks[@]}"; do
-    "$scratch/frameworks/check.sh" "$scratch/frameworks/$framework/bin/Debug/net10.0/${framework}Sweeps.dll" &
+    "$scratch/frameworks/check.sh" "$scratch/frameworks/$framework/bin/Debug/net11.0/${framework}Sweeps.dll" &
     tests+=($!)
 done
 for test in "${tests[@]}"; do

@@ -13,7 +13,7 @@ compile build tests/NomadNodes.Tests -c Release -v quiet "$@"
 dotnet run --no-build -c Release --project tools/NomadNodes.SeedSchema -- src/NomadNodes/Seeds/seed.schema.json
 
 # shellcheck disable=SC2016 # The command expands the variable.
-dotnet src/NomadNodes.Agent/bin/Release/net10.0/nomadnodes.dll exec -- \
+dotnet src/NomadNodes.Agent/bin/Release/net11.0/nomadnodes.dll exec -- \
     sh -c 'curl -fsS --max-time 120 -o src/NomadNodes/Http/OpenApi/v1.json "$NOMAD_ADDR/openapi/v1.json"'
 
 RENEW_STORED_MEMBERS=1 dotnet test tests/NomadNodes.Tests --no-build -c Release --filter StoredMembersTests.List_HasTheMembersOfAllTables

@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Net.Http.Json;
 using System.Reflection.PortableExecutable;
 using System.Text.Json;
 using NomadNodes.Testing;
@@ -9,7 +8,7 @@ foreach (var name in new[] { "NomadNodes.Filtering", "NomadNodes.Server", "Nomad
 {
     var file = Directory.GetFiles(args[0], $"{name}.*.nupkg").Single(path => char.IsDigit(Path.GetFileName(path)[name.Length + 1]));
     using var package = ZipFile.OpenRead(file);
-    foreach (var entry in new[] { "README.md", $"lib/net10.0/{name}.dll", $"lib/net10.0/{name}.xml" })
+    foreach (var entry in new[] { "README.md", $"lib/net11.0/{name}.dll", $"lib/net11.0/{name}.xml" })
     {
         if (package.GetEntry(entry) is null) throw new InvalidOperationException($"{file} has no {entry}.");
     }

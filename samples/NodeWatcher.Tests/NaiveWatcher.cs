@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace NodeWatcher.Tests;
 
 /// <summary>A watcher that works with a healthy cluster, and has three mistakes that the tests catch.</summary>

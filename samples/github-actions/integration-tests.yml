@@ -27,7 +27,7 @@ jobs:
 
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
 
       # A checkout is always in the workspace, where your tools would take it for a part of your project.
       - name: Move NomadNodes out of the workspace

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
 

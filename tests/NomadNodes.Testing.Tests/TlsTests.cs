@@ -1,7 +1,6 @@
 extern alias Web;
 
 using System.Net;
-using System.Net.Http.Json;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;

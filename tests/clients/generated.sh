@@ -21,4 +21,4 @@ dotnet tool restore >/dev/null
 dotnet nswag openapi2csclient "/input:$document" /output:Nomad.cs /namespace:Generated /classname:NomadApi /jsonLibrary:SystemTextJson \
     /generateNullableReferenceTypes:true /generateOptionalParameters:true /operationGenerationMode:SingleClientFromOperationId >/dev/null
 dotnet build Calls.csproj -v quiet -nologo -clp:ErrorsOnly
-dotnet bin/Debug/net10.0/Calls.dll "$address"
+dotnet bin/Debug/net11.0/Calls.dll "$address"

@@ -8,7 +8,7 @@ import tempfile
 from xml.etree import ElementTree
 
 PROJECT = pathlib.Path(__file__).resolve().parents[2] / "tests" / "NomadNodes.Conformance"
-ASSEMBLY = PROJECT / "bin" / "Release" / "net10.0" / "NomadNodes.Conformance.dll"
+ASSEMBLY = PROJECT / "bin" / "Release" / "net11.0" / "NomadNodes.Conformance.dll"
 # In the name of a test, xUnit cuts an argument after so many characters.
 LONGEST_ID = 50
 

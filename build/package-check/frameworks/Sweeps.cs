@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using NomadNodes.Testing;
 #if NUNIT
 using NUnit.Framework;

@@ -71,9 +71,9 @@ internal sealed class OperationMaker
     {
         Description = body.Description,
         Required = body.Required,
-        Content = new Dictionary<string, OpenApiMediaType>
+        Content = new Dictionary<string, IOpenApiMediaType>
         {
-            [ResponseDoc.Json] = new() { Schema = _schemas.OfRequest(body.Example, id), Example = JsonNode.Parse(body.Example.Json) },
+            [ResponseDoc.Json] = new OpenApiMediaType { Schema = _schemas.OfRequest(body.Example, id), Example = JsonNode.Parse(body.Example.Json) },
         },
     };
 }

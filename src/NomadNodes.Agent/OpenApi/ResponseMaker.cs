@@ -79,7 +79,7 @@ internal sealed class ResponseMaker
         Description = Describe(cases),
         Headers = HeadersOf(cases).ToDictionary(header => header.Name, IOpenApiHeader (header) => Header(header)),
         Content = cases.Where(one => one.ContentType.Length > 0).DistinctBy(one => one.ContentType)
-            .ToDictionary(one => one.ContentType, one => Content(one, source)),
+            .ToDictionary(one => one.ContentType, IOpenApiMediaType (one) => Content(one, source)),
     };
 
     private OpenApiMediaType Content(ResponseDoc response, OperationSource source)

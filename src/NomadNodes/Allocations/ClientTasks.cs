@@ -107,11 +107,10 @@ internal static class ClientTasks
 
         /// <summary>Ends a task that has used up its kill_timeout.</summary>
         public TaskState ForceKill(Timestamp now) => Killed(state, SigKill, now);
-    }
 
-    // In an extension block, SDK 10.0.100 reports CS8620 for each call of a method with params.
-    public static TaskState Add(this TaskState state, params TaskEvent[] events) =>
-        state with { Events = [.. (state.Events ?? []).Concat(events).TakeLast(MaxEvents)] };
+        public TaskState Add(params TaskEvent[] events) =>
+            state with { Events = [.. (state.Events ?? []).Concat(events).TakeLast(MaxEvents)] };
+    }
 
     private static TaskState Killed(TaskState state, int signal, Timestamp now) => Killed(state, 128 + signal, signal, now);
 

@@ -45,7 +45,7 @@ internal static class GoText
         {
             if (Rune.DecodeFromUtf8(bytes, out var character, out var width) == System.Buffers.OperationStatus.Done)
             {
-                text.Append(character.ToString());
+                text.Append(character);
                 bytes = bytes[width..];
             }
             else
@@ -115,7 +115,7 @@ internal static class GoText
             '\r' => quoted.Append("\\r"),
             '\t' => quoted.Append("\\t"),
             '\v' => quoted.Append("\\v"),
-            _ when IsPrintable(character) => quoted.Append(character.ToString()),
+            _ when IsPrintable(character) => quoted.Append(character),
             < ' ' or 0x7F => quoted.Append(CultureInfo.InvariantCulture, $"\\x{value:x2}"),
             < 0x10000 => quoted.Append(CultureInfo.InvariantCulture, $"\\u{value:x4}"),
             _ => quoted.Append(CultureInfo.InvariantCulture, $"\\U{value:x8}"),

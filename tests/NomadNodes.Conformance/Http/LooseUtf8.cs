@@ -18,7 +18,7 @@ internal static class LooseUtf8
             var status = Rune.DecodeFromUtf8(bytes, out var rune, out var length);
             if (status == OperationStatus.Done)
             {
-                text.Append(rune.ToString());
+                text.Append(rune);
             }
             else
             {

@@ -114,9 +114,9 @@ internal sealed class Scenario
         }
     }
 
-    // From .NET 11 on, a target with a number sign does not reach the application.
+    // A target with a number sign does not reach the application.
     private static bool IsRejectedByKestrel(Step step, ResponseData response) =>
-        Environment.Version.Major >= 11 && step.Path.Contains('#', StringComparison.Ordinal) && response is { Status: 400, Body: "" };
+        step.Path.Contains('#', StringComparison.Ordinal) && response is { Status: 400, Body: "" };
 
     private Task PauseAsync(TimeSpan pause) => pause > LongestRealPause ? _driver.AdvanceAsync(pause) : _time.PassAsync(pause, _stop);
 

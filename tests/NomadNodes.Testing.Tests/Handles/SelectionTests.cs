@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using Conditions = System.Collections.Generic.Dictionary<string, string?>;
 
 namespace NomadNodes.Testing.Tests.Handles;

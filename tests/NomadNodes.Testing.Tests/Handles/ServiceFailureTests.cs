@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Control;
 

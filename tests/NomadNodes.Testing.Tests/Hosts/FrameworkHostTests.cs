@@ -25,8 +25,7 @@ public sealed class FrameworkHostTests
         var failure = new InvalidOperationException("broken");
         work.SetException(failure);
         var thrown = await Record.ExceptionAsync(() => host.WaitForShutdownAsync().WaitAsync(Timeouts.TooLong));
-        // From .NET 11 on, the stop throws the exception of the worker.
-        Assert.Same(Environment.Version.Major >= 11 ? failure : null, thrown);
+        Assert.Same(failure, thrown);
         Assert.False(events.ClearsTheWorkers);
         Assert.Equal(1, events.Stops);
     }

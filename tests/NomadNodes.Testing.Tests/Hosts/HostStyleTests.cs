@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net.Http.Json;
 using Microsoft.Extensions.Hosting;
 using NomadNodes.Tests.Support;
 using static NomadNodes.Testing.Tests.Hosts.HostKit;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using static NomadNodes.Testing.Tests.SweepKit;
 
 namespace NomadNodes.Testing.Tests;

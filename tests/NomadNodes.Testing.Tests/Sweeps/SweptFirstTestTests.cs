@@ -15,7 +15,6 @@ public sealed class SweptFirstTestTests
 
     // After an error or a restart, this service reads the nodes again. So it first finishes a drain that it has begun.
     private const string CorrectService = """
-        using System.Net.Http.Json;
         using System.Text.Json.Nodes;
 
         public sealed class Maintenance(HttpClient nomad, TimeProvider time)

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests.Time;

@@ -122,7 +122,7 @@ public sealed class AclTokensApiTests : IAsyncLifetime
         {
             Assert.Equal(
                 token.GetProperty("SecretID").GetString(),
-                JsonDocument.Parse(response.Text).RootElement.GetProperty("SecretID").GetString());
+                JsonElement.Parse(response.Text).GetProperty("SecretID").GetString());
         }
     }
 

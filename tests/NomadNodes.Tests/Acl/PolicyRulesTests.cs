@@ -144,7 +144,7 @@ public sealed class PolicyRulesTests
     {
         Assert.True(PolicyRules.TryParse(text, out var document, out var error), error);
 
-        var json = JsonDocument.Parse(Written.Of(w => RulesJson.Write(w, document))).RootElement;
+        var json = JsonElement.Parse(Written.Of(w => RulesJson.Write(w, document)));
         Assert.Equal(text, json.GetProperty("Raw").GetString());
         Assert.Equal(
             ["Agent", "ExtraKeysHCL", "HostVolumes", "Namespaces", "Node", "NodePools", "Operator", "Plugin", "Quota", "Raw", "Sentinel"],

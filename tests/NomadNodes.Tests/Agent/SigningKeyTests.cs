@@ -28,7 +28,7 @@ public sealed class SigningKeyTests : IDisposable
     {
         var parts = _key.Sign("""{"sub":"x"}"""u8).Split('.');
 
-        var key = JsonDocument.Parse(_key.ToKeySet()).RootElement.GetProperty("keys")[0];
+        var key = JsonElement.Parse(_key.ToKeySet()).GetProperty("keys")[0];
         using var rsa = RSA.Create(new RSAParameters { Modulus = Decode(key, "n"), Exponent = Decode(key, "e") });
         Assert.True(
             rsa.VerifyData(
@@ -42,7 +42,7 @@ public sealed class SigningKeyTests : IDisposable
     [Fact]
     public void ToKeySet_IsNamedAsTheStateSays()
     {
-        var key = JsonDocument.Parse(_key.ToKeySet()).RootElement.GetProperty("keys")[0];
+        var key = JsonElement.Parse(_key.ToKeySet()).GetProperty("keys")[0];
 
         Assert.Equal(["use", "kty", "kid", "alg", "n", "e"], key.EnumerateObject().Select(member => member.Name));
         Assert.Equal(_store.Current.Identity.SigningKeyId, key.GetProperty("kid").GetString());

@@ -183,8 +183,8 @@ public sealed class ClockTests : IAsyncLifetime
         Assert.Equal(histories[0], histories[1]);
         Assert.Equal(
             2,
-            JsonDocument.Parse(histories[0])
-                .RootElement.GetProperty("Nodes")
+            JsonElement.Parse(histories[0])
+                .GetProperty("Nodes")
                 .EnumerateArray()
                 .Count(node => node.GetProperty("Status").GetString() == "down"));
     }

@@ -115,7 +115,7 @@ public sealed class RecordedFormsTests
                 continue;
             }
 
-            var root = JsonDocument.Parse(body).RootElement;
+            var root = JsonElement.Parse(body);
             if (root.ValueKind == JsonValueKind.Object)
             {
                 yield return root;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Reflection.PortableExecutable;
 using System.Text.Json;
 using NomadNodes.Tests.Support;

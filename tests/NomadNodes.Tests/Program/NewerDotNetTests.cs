@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Program;
 
-/// <summary>A clone must build and run on a machine that has only a newer .NET, but prefer .NET 10.</summary>
+/// <summary>A clone must build and run on a machine that has only a newer .NET, but prefer .NET 11.</summary>
 public sealed class NewerDotNetTests
 {
     [Fact]

@@ -61,7 +61,7 @@ public sealed class WorkflowSampleTests : IDisposable
         Assert.Equal("dotnet publish src/NomadNodes.Agent -c Release -p:StrictBuild=false -o ../nomadnodes-server", Steps[Build]);
         Assert.Matches(Build + @"\s+working-directory: \$\{\{ runner.temp }}/nomadnodes\s", workflow);
         Assert.Contains("path: ${{ runner.temp }}/nomadnodes-server", workflow, StringComparison.Ordinal);
-        Assert.Contains("dotnet-version: 10.0.x", workflow, StringComparison.Ordinal);
+        Assert.Contains("dotnet-version: 11.0.x", workflow, StringComparison.Ordinal);
     }
 
     public void Dispose()

@@ -24,7 +24,7 @@ internal sealed class ScriptClock(ServerApp server)
             sleeps?.Serve();
             if (!await TryMoveAsync())
             {
-                await Task.WhenAny(command, Task.Delay(LookInterval));
+                await command.WaitAsync(LookInterval).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
     }

@@ -75,8 +75,7 @@ internal sealed record AllocationsRequest(IReadOnlyList<RequestedAllocation> All
 {
     private const string List = "Allocations";
 
-    private static readonly JsonTypeInfo<AllocationRequest> Type =
-        (JsonTypeInfo<AllocationRequest>)ControlJson.Options.GetTypeInfo(typeof(AllocationRequest));
+    private static readonly JsonTypeInfo<AllocationRequest> Type = ControlJson.Options.GetTypeInfo<AllocationRequest>();
 
     private static readonly string[] Members = [.. Type.Properties.Select(member => member.Name)];
 

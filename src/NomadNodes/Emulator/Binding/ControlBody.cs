@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using FluentValidation;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -94,7 +93,7 @@ internal sealed class ControlBody : IBoundArgument
         }
 
         CheckedJson.RejectOthers(root, FieldsOf(typeof(T)), errors);
-        return CheckedJson.Read(root, (JsonTypeInfo<T>)ControlJson.Options.GetTypeInfo(typeof(T)), "", errors);
+        return CheckedJson.Read(root, ControlJson.Options.GetTypeInfo<T>(), "", errors);
     }
 }
 

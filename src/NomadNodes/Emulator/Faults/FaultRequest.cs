@@ -154,11 +154,10 @@ internal sealed record FaultsRequest(IReadOnlyList<FaultRule> Rules) : IControlR
     private const string List = "Faults";
 
     private static readonly FaultValidator Validator = new();
-    private static readonly JsonTypeInfo<FaultRequest> Type =
-        (JsonTypeInfo<FaultRequest>)ControlJson.Options.GetTypeInfo(typeof(FaultRequest));
+    private static readonly JsonTypeInfo<FaultRequest> Type = ControlJson.Options.GetTypeInfo<FaultRequest>();
     private static readonly string[] Members = [.. Type.Properties.Select(member => member.Name)];
     private static readonly string[] ConditionMembers =
-        [.. ControlJson.Options.GetTypeInfo(typeof(ConditionRequest)).Properties.Select(member => member.Name)];
+        [.. ControlJson.Options.GetTypeInfo<ConditionRequest>().Properties.Select(member => member.Name)];
 
     /// <summary>Gets the fields of both forms of an object.</summary>
     public static IReadOnlyList<string> Fields => [List, .. Members];

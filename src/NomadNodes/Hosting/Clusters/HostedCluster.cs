@@ -33,7 +33,7 @@ internal sealed class HostedCluster(Cluster cluster)
 
         cluster.Lifecycle.EndWaits();
         // Slower requests fail, because the state is then closed.
-        await Task.WhenAny(_requestsEnded.Task, Task.Delay(WebServerSetup.StopTimeout, time));
+        await _requestsEnded.Task.WaitAsync(WebServerSetup.StopTimeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         try
         {
             if (Port is { } port)

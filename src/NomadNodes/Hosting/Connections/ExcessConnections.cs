@@ -68,7 +68,7 @@ internal sealed partial class ExcessConnections(ClusterSelection clusters, ILogg
             var read = connection.Transport.Input.ReadAsync(patience.Token).AsTask();
             for (var wait = 0; wait < Waits && !read.IsCompleted; wait++)
             {
-                await Task.WhenAny(read, Task.Delay(OneWait));
+                await ((Task)read).WaitAsync(OneWait).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
 
             await patience.CancelAsync();

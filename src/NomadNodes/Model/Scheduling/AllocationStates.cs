@@ -3,7 +3,6 @@ namespace NomadNodes.Model;
 /// <summary>Derives the state of an allocation from its fields.</summary>
 internal static class AllocationStates
 {
-    // The members are public because SDK 10.0.100 cannot read an internal extension property from another assembly (CS0570).
     extension(Allocation alloc)
     {
         /// <summary>Gets whether the client status is final, so that the allocation uses no resources.</summary>

@@ -15,7 +15,7 @@ internal sealed class SentBlockConverter<T> : JsonConverter<T>
     public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         using var document = JsonDocument.ParseValue(ref reader);
-        var type = (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T));
+        var type = options.GetTypeInfo<T>();
         try
         {
             if (!HasNullElement(document.RootElement))
@@ -32,7 +32,7 @@ internal sealed class SentBlockConverter<T> : JsonConverter<T>
     }
 
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) =>
-        JsonSerializer.Serialize(writer, value, (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T)));
+        JsonSerializer.Serialize(writer, value, options.GetTypeInfo<T>());
 
     private static T? ReadWhatFits(JsonNode? node, JsonTypeInfo<T> type)
     {

@@ -45,5 +45,5 @@ public sealed class JsonPointerTests
     [InlineData("#/Node")]
     public void Text_IsNoPointer(string text) => Assert.Null(JsonPointer.Parse(text));
 
-    private static JsonElement? Find(string place) => JsonPointer.Parse(place)!.FindOrNull(JsonDocument.Parse(Document).RootElement);
+    private static JsonElement? Find(string place) => JsonPointer.Parse(place)!.FindOrNull(JsonElement.Parse(Document));
 }
