@@ -76,7 +76,9 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         isNew = stored.RaftIndex == 0;
         if (!isNew)
         {
-            return new StateStore(storage, new SnapshotLoader(stored).ToSnapshot(), watches, events, clock, mode);
+            var loaded = new SnapshotLoader(stored).ToSnapshot();
+            storage.Accept();
+            return new StateStore(storage, loaded, watches, events, clock, mode);
         }
 
         var fresh = FreshState.Create(ClusterIdentity.Create(newId));

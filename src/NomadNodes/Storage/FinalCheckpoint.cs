@@ -7,7 +7,8 @@ namespace NomadNodes.Storage;
 /// Empties the write-ahead log when the storage is disposed, so that only one file remains. SQLite does that too when its last connection
 /// closes, but does not report a failure.
 /// </summary>
-internal sealed partial class FinalCheckpoint(SqliteConnection connection, ILogger log) : IDisposable
+/// <param name="isInPlace">Gets whether both files are where they were opened. Others may have their names otherwise.</param>
+internal sealed partial class FinalCheckpoint(SqliteConnection connection, ILogger log, Func<bool> isInPlace) : IDisposable
 {
     // After an error or with a reader, the writes stay in the log, where they are safe.
     public void Dispose()
@@ -18,6 +19,16 @@ internal sealed partial class FinalCheckpoint(SqliteConnection connection, ILogg
             {
                 LogLeftInLog(log, connection.DataSource, WriteAheadLog.Of(connection.DataSource));
             }
+            else if (isInPlace())
+            {
+                // A later start can then tell that any log beside the file is foreign.
+                connection.Run("PRAGMA busy_timeout = 0");
+                connection.SwitchJournal("DELETE");
+            }
+        }
+        catch (SqliteException e) when (e.SqliteErrorCode == SQLitePCL.raw.SQLITE_BUSY && !WriteAheadLog.HasContent(connection.DataSource))
+        {
+            // Another program has the file open, so it stays in the log mode.
         }
         catch (SqliteException e)
         {

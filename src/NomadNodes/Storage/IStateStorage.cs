@@ -13,6 +13,12 @@ internal interface IStateStorage : IDisposable
     /// <exception cref="StorageException">The stored data cannot be read.</exception>
     StoredState Load();
 
+    /// <summary>Prepares for writes, once the loaded state has proved to be valid. The first write does this otherwise.</summary>
+    /// <exception cref="StorageException">The storage cannot be written.</exception>
+    void Accept()
+    {
+    }
+
     /// <summary>
     /// One transaction. Once it returns the batch is as durable as the storage was asked to be; when it throws, nothing of the batch is
     /// stored and the next batch is welcome, unless the exception says that the result is unknown: then no batch is stored until a restart.

@@ -34,6 +34,7 @@ internal sealed class SchemaUpgrade(StateContext context, SqliteConnection conne
         connection.PrepareWriter(file);
         if (isPending)
         {
+            connection.EnterLogMode(file);
             // Since EF Core 9, a process that is killed in Migrate leaves a lock for which the next one would wait forever. DirectoryLock
             // already keeps other servers out.
             connection.Run("DROP TABLE IF EXISTS __EFMigrationsLock");

@@ -48,7 +48,7 @@ internal static class SqlitePragmas
         }
     }
 
-    /// <summary>Configures the connection of the writer: its cache, and the page size and the write-ahead log of a new file.</summary>
+    /// <summary>Configures the connection of the writer: its cache, and the page size of a new file.</summary>
     internal static void PrepareWriter(this SqliteConnection connection, string file)
     {
         // SQLite opens a read-only file without an error, and even BEGIN IMMEDIATE succeeds.
@@ -59,11 +59,32 @@ internal static class SqlitePragmas
 
         connection.Run(
             $"PRAGMA page_size = {PageSize}; PRAGMA cache_size = -{CacheKilobytes}; PRAGMA cache_spill = {PagesBeforeSpilling};");
-        var mode = connection.Read("PRAGMA journal_mode = WAL");
+    }
+
+    /// <summary>Lets writes go to the write-ahead log. This changes the header of a file that a stop has left without one.</summary>
+    internal static void EnterLogMode(this SqliteConnection connection, string file)
+    {
+        var mode = connection.SwitchJournal("WAL");
         if (mode != "wal")
         {
             throw StorageFailures.NoWriteAheadLog(file, mode);
         }
+
+        // The first read creates the log.
+        connection.Read("PRAGMA user_version");
+    }
+
+    /// <summary>
+    /// Returns the new mode. With EXTRA, SQLite syncs the directory before it changes the header and after, so a power cut cannot leave a
+    /// log beside a header which says that the file has none.
+    /// </summary>
+    internal static string SwitchJournal(this SqliteConnection connection, string mode)
+    {
+        var level = connection.Read("PRAGMA synchronous");
+        connection.Run("PRAGMA synchronous = EXTRA");
+        var result = connection.Read($"PRAGMA journal_mode = {mode}");
+        connection.Run($"PRAGMA synchronous = {level}");
+        return result;
     }
 
     /// <summary>Moves the write-ahead log into the database. Returns false if another connection holds a part back.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Storage;
@@ -19,18 +20,18 @@ internal sealed class SqliteStorage : IStateStorage
     private readonly string _file;
     private readonly StateContext _context;
     private readonly FileWatch _watch;
-
-    // Not File.Exists: it reads the file's times. Linux then updates them at the next write, which slows down the sync.
-    private readonly FileWatch _logWatch;
+    private readonly ILogger _log;
     private readonly LogMark _mark;
     private readonly Action? _afterCommit;
     private StorageException? _unknown;
-    private bool _isSound;
+
+    // Not File.Exists: it reads the file's times. Linux then updates them at the next write, which slows down the sync.
+    private FileWatch? _logWatch;
 
     private SqliteStorage(SqliteStorageOptions options, ILogger log)
     {
         _file = Path.GetFullPath(Path.Combine(options.Directory, DatabaseFile));
-        _afterCommit = options.AfterCommit;
+        (_log, _afterCommit) = (log, options.AfterCommit);
         try
         {
             Own(DirectoryLock.Take(options.Directory));
@@ -41,6 +42,11 @@ internal sealed class SqliteStorage : IStateStorage
             }
 
             NewDatabase.CreateIfMissing(_file, options.Synchronous);
+            if (WriteAheadLog.IsForeign(_file))
+            {
+                throw StorageFailures.ForeignLog(_file);
+            }
+
             var logState = WriteAheadLog.Inspect(_file);
             _watch = Own(new FileWatch(_file));
             Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
@@ -53,8 +59,6 @@ internal sealed class SqliteStorage : IStateStorage
 
             _context = Own(new StateContext(Connection));
             new SchemaUpgrade(_context, Connection, _file).Run();
-            _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
-            Own(new FinalCheckpoint(Connection, log));
         }
         catch (SqliteException e)
         {
@@ -89,8 +93,22 @@ internal sealed class SqliteStorage : IStateStorage
         try
         {
             var state = _context.Load();
-            _isSound = true;
             return state with { Source = _file, Tables = state.Tables.ToDictionary(table => table.Key, table => Guard(table.Value)) };
+        }
+        catch (SqliteException e)
+        {
+            throw StorageFailures.Sqlite(_file, e);
+        }
+    }
+
+    [MemberNotNull(nameof(_logWatch))]
+    public void Accept()
+    {
+        try
+        {
+            Connection.EnterLogMode(_file);
+            _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
+            Own(new FinalCheckpoint(Connection, _log, isInPlace: () => !_watch.IsMissing && !_logWatch.IsMissing));
         }
         catch (SqliteException e)
         {
@@ -104,8 +122,8 @@ internal sealed class SqliteStorage : IStateStorage
 
     public void Dispose()
     {
-        // A database that could not be read stays as it is.
-        if (_isSound && _unknown is null)
+        // A database that was not accepted stays as it is.
+        if (_logWatch is not null && _unknown is null)
         {
             _mark.Clear();
         }
@@ -128,6 +146,11 @@ internal sealed class SqliteStorage : IStateStorage
             throw StorageFailures.Gone(_file);
         }
 
+        if (_logWatch is null)
+        {
+            Accept();
+        }
+
         try
         {
             // A log that disappears after this is noticed by the next write, which still saves its content.
@@ -137,7 +160,6 @@ internal sealed class SqliteStorage : IStateStorage
             }
 
             _mark.Set();
-            _isSound = true;
             using var transaction = _context.Database.BeginTransaction();
             write();
             Commit(transaction);
@@ -210,7 +232,6 @@ internal sealed class SqliteStorage : IStateStorage
             }
             catch (SqliteException e)
             {
-                _isSound = false;
                 throw StorageFailures.Sqlite(_file, e);
             }
         }

@@ -19,6 +19,14 @@ internal static class WriteAheadLog
 
     public static bool HasContent(string file) => new FileInfo(Of(file)) is { Exists: true, Length: > 0 };
 
+    /// <summary>SQLite sets byte 18 of a database to 2 before it creates a log, and to 1 only after it has deleted that log.</summary>
+    public static bool IsForeign(string file)
+    {
+        using var database = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        var header = new byte[19];
+        return HasContent(file) && TryRead(database, header) && header[18] == 1;
+    }
+
     /// <summary>Reads the log before SQLite does. SQLite ignores everything from the first wrong checksum on, without an error.</summary>
     public static LogState Inspect(string file)
     {

@@ -44,9 +44,10 @@ public sealed class CheckpointTests : IDisposable
         _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
         using var log = new ListLogger();
         using var connection = SqlitePragmas.Connect(_directory.Database, Durability.Off);
+        connection.EnterLogMode(_directory.Database);
         connection.Run("BEGIN IMMEDIATE");
 
-        new FinalCheckpoint(connection, log).Dispose();
+        new FinalCheckpoint(connection, log, isInPlace: () => true).Dispose();
 
         var (level, text) = Assert.Single(log.Entries);
         Assert.Equal(LogLevel.Error, level);

@@ -32,19 +32,19 @@ public sealed class PragmaTests : IDisposable
     {
         using var storage = _directory.Open(options => options with { Synchronous = Enum.Parse<Durability>(synchronous) });
 
+        storage.Accept();
+
         Assert.Equal(value, storage.Connection.Read("PRAGMA synchronous"));
     }
 
     [Fact]
-    public void Open_RestoresThePragmas_IfTheFileHadAnotherJournal()
+    public void AcceptedFile_IsInTheLogModeAgain_AfterAStop()
     {
         _directory.Store(Batch.Of(1, Batch.Node("a", 1)));
-        using (var other = SqlitePragmas.Connect(_directory.Database, Durability.Off))
-        {
-            other.Run("PRAGMA journal_mode = DELETE");
-        }
-
         using var storage = _directory.Open();
+        Assert.Equal("delete", storage.Connection.Read("PRAGMA journal_mode"));
+
+        storage.Accept();
 
         Assert.Equal("wal", storage.Connection.Read("PRAGMA journal_mode"));
         Assert.Equal(["a 1 1 {}"], storage.Load().Tables[StateTables.Nodes].Describe());

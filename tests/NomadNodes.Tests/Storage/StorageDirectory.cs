@@ -25,7 +25,9 @@ internal sealed class StorageDirectory : IDisposable
     {
         using var storage = Open();
         var state = storage.Load();
-        return state with { Tables = state.Tables.ToDictionary(table => table.Key, table => table.Value.ToList().AsEnumerable()) };
+        state = state with { Tables = state.Tables.ToDictionary(table => table.Key, table => table.Value.ToList().AsEnumerable()) };
+        storage.Accept();
+        return state;
     }
 
     internal List<string> WarningsOfStart()
@@ -33,6 +35,7 @@ internal sealed class StorageDirectory : IDisposable
         using var log = new ListLogger();
         using var storage = Open(log: log);
         storage.Load();
+        storage.Accept();
         return log.Warnings;
     }
 
