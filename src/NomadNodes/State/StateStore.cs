@@ -210,9 +210,9 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
 
         SavedBatch? saved;
         var start = Stopwatch.GetTimestamp();
+        var transaction = new WriteTransaction(_current, _clock) { Version = _mode.ApiVersion };
         try
         {
-            var transaction = new WriteTransaction(_current, _clock) { Version = _mode.ApiVersion };
             foreach (var write in writes)
             {
                 write.Run(transaction);
@@ -223,6 +223,7 @@ internal sealed class StateStore : IAsyncDisposable, IDisposable
         catch (Exception error)
         {
             // If saving or formatting fails, the callers receive the exception, and the writer continues.
+            transaction.Discard();
             foreach (var write in writes)
             {
                 write.Fail(error);

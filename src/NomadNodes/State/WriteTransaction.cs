@@ -15,6 +15,7 @@ internal sealed class WriteTransaction
     private readonly ITableEditor?[] _tables = new ITableEditor?[Schemas.All.Count];
     private readonly List<IStateEditor> _parts;
     private ulong _indexAtCheckpoint;
+    private Action? _undo;
 
     public WriteTransaction(Snapshot snapshot, TimeProvider clock)
     {
@@ -149,6 +150,12 @@ internal sealed class WriteTransaction
 
         Events.Rollback();
     }
+
+    /// <summary>Sets how a change outside of the state is undone if the batch cannot be saved.</summary>
+    public void IfNotSaved(Action undo) => _undo = undo + _undo;
+
+    /// <summary>Undoes the changes outside of the state, the newest first.</summary>
+    public void Discard() => _undo?.Invoke();
 
     public Snapshot ToSnapshot()
     {

@@ -55,5 +55,30 @@ public sealed class FailedCallTests : IDisposable
         await server.DisposeAsync();
     }
 
+    [SystemFact(Needs.MovingOpenFiles)]
+    public async Task Metadata_HasNoEffect_IfItIsNotSaved()
+    {
+        var (data, aside) = (Path.Combine(_directory.Path, "data"), Path.Combine(_directory.Path, "aside"));
+        var server = await TestServer.StartAsync(settings => settings with
+        {
+            Data = new DataSettings { Directory = data },
+            Clock = new ClockSettings { Mode = ClockMode.Manual },
+        });
+        var id = (await server.SendOkAsync("PUT", "/_emulator/nodes", "{}")).GetProperty("Nodes")[0].GetProperty("ID").GetString();
+        var target = $"/v1/client/metadata?node_id={id}";
+        await server.SendOkAsync("POST", target, """{"Meta": {"before": "1"}}""");
+        Directory.Move(data, aside);
+
+        var refused = await Task.WhenAll(
+            Enumerable.Range(0, 10).Select(n => server.SendAsync("POST", target, $$$"""{"Meta": {"refused{{{n}}}": "1"}}""")));
+
+        Directory.Move(aside, data);
+        await server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
+        Assert.All(refused, response => Assert.Equal(HttpStatusCode.InternalServerError, response.Status));
+        Assert.Equal("""{"before":"1"}""", (await server.SendOkAsync("GET", target)).GetProperty("Meta").GetRawText());
+        Assert.Equal("""{"before":"1"}""", (await server.SendOkAsync("GET", $"/v1/node/{id}")).GetProperty("Meta").GetRawText());
+        await server.DisposeAsync();
+    }
+
     public void Dispose() => _directory.Dispose();
 }

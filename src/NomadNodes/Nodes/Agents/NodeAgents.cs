@@ -18,29 +18,21 @@ internal sealed class NodeAgents(
     Machines machines)
 {
     /// <summary>Lets agents do what is due for them. An agent that has changed since then does nothing.</summary>
-    public async Task TakeStepsAsync(IReadOnlyList<(UuidKey Id, NodeAgentState DecidedOn)> agents)
+    public Task TakeStepsAsync(IReadOnlyList<(UuidKey Id, NodeAgentState DecidedOn)> agents) => store.WriteAsync(write =>
     {
-        List<(UuidKey Id, NodeAgentState Before)> taken = [];
-        try
+        foreach (var (id, before) in agents.Where(agent => states.Of(agent.Id) == agent.DecidedOn).ToList())
         {
-            await store.WriteAsync(write =>
+            if (before.IsOff)
             {
-                taken.AddRange(agents.Where(agent => states.Of(agent.Id) == agent.DecidedOn));
-                taken.ForEach(agent => TakeStep(write, agent.Id, agent.Before));
-                return write.Index;
-            });
+                // The machine then has to start again.
+                write.IfNotSaved(() => states.Undo(id, before));
+            }
+
+            TakeStep(write, id, before);
         }
-        catch (ServerFaultException) when (taken.Exists(agent => agent.Before.IsOff))
-        {
-            // Nothing was saved, so the machines have to start again.
-            await store.WriteAsync(write =>
-            {
-                taken.FindAll(agent => agent.Before.IsOff).ForEach(agent => states.Undo(agent.Id, agent.Before));
-                return write.Index;
-            });
-            throw;
-        }
-    }
+
+        return write.Index;
+    });
 
     /// <summary>Reports a status. Returns the index of the write, or 0 if nothing changed.</summary>
     public Task<Outcome<ulong>> ReportStatusAsync(UuidKey id, string status) => store.WriteAsync<Outcome<ulong>>(write =>

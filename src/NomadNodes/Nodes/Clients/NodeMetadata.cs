@@ -22,14 +22,16 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents, Nod
                 return ClientErrors.UnknownNode(500, node.ID);
             }
 
-            var layers = agents.Of(key).MetadataOf(known).With(changes);
+            var before = agents.Of(key);
+            write.IfNotSaved(() => agents.Undo(key, before));
+            var layers = before.MetadataOf(known).With(changes);
             var delay = isOfTest ? mode.MetaDelayOfTest : mode.MetaDelay;
             if (delay > TimeSpan.Zero)
             {
                 agents.SetMetadata(key, layers, write.Now.ToDateTimeOffset() + delay);
                 write.Nodes.PutHidden(layers.KeepIn(known));
             }
-            else if (agents.Of(key).MetadataDueAt is { } dueAt)
+            else if (before.MetadataDueAt is { } dueAt)
             {
                 // The test's change must not shorten the wait of the service's.
                 agents.SetMetadata(key, layers, dueAt);
