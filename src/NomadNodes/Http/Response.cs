@@ -140,7 +140,7 @@ internal abstract class Response : IResult
         public override Task WriteAsync(HttpContext context, bool pretty)
         {
             new QueryMeta(index).SetOn(context.Response);
-            return ResponseWriter.WriteJsonAsync(context, row.Full, pretty);
+            return ResponseWriter.WriteRowAsync(context, row, pretty);
         }
     }
 

@@ -60,6 +60,10 @@ internal static class ResponseWriter
     internal static Task WriteJsonAsync(HttpContext context, ReadOnlyMemory<byte> json, bool pretty) =>
         WriteJsonAsync(context, new SingleBody(json), pretty);
 
+    /// <summary>Writes a stored object.</summary>
+    internal static Task WriteRowAsync(HttpContext context, IStoredObject row, bool pretty) =>
+        SendAsync(context, new SingleBody(HasLinuxJson(context) ? row.FullConvertedBy(LinuxJson.Of) : row.Full), pretty);
+
     /// <summary>Writes a JSON array.</summary>
     /// <param name="context">The request.</param>
     /// <param name="slices">

@@ -78,6 +78,7 @@ internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byt
 
     private byte[]? _element;
     private byte[]? _full;
+    private byte[]? _converted;
     private byte _elementReads;
     private byte _reads;
 
@@ -100,4 +101,7 @@ internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byt
 
     // Only the length is kept, because many versions are never listed.
     public int Weight { get; } = writeElement(record).Length;
+
+    public ReadOnlyMemory<byte> FullConvertedBy(Converter<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> convert) =>
+        _converted ?? (++_reads > ReadsBeforeCaching ? _converted = convert(writeFull(Record)).ToArray() : convert(writeFull(Record)));
 }

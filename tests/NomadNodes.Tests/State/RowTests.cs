@@ -25,6 +25,21 @@ public sealed class RowTests
     }
 
     [Fact]
+    public void ConvertedResponse_IsKept_AfterSeveralReads_AndApartFromTheFirstForm()
+    {
+        byte converted = 0;
+        var row = new Row<string>("record", _ => [], _ => [100]);
+
+        for (var read = 1; read < 100; read++)
+        {
+            var json = row.FullConvertedBy(full => new[] { full.Span[0], ++converted });
+            Assert.Equal([100, (byte)Math.Min(read, Row<string>.ReadsBeforeCaching + 1)], json.ToArray());
+        }
+
+        Assert.Equal([100], row.Full.ToArray());
+    }
+
+    [Fact]
     public void Response_IsKept_OnlyAfterSeveralReads()
     {
         byte written = 0;

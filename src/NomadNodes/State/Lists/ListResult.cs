@@ -48,6 +48,9 @@ internal readonly record struct RowResult(ulong Index, ReadOnlyMemory<byte>? Jso
 internal interface IStoredObject
 {
     ReadOnlyMemory<byte> Full { get; }
+
+    /// <summary>Gets the response in a second form, which is kept in place of the first. All calls must use the same function.</summary>
+    ReadOnlyMemory<byte> FullConvertedBy(Converter<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> convert);
 }
 
 /// <summary>Writes list elements that differ from the stored ones.</summary>
