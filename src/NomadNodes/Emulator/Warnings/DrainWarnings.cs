@@ -9,8 +9,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator.Warnings;
 
 /// <summary>Warns of drains and removals of nodes that end running work. This type is thread-safe.</summary>
-internal sealed class DrainWarnings(
-    ClusterWarnings warnings, StateStore store, NodeAgentStates agents, ServerSettings settings, CurrentMode mode)
+internal sealed class DrainWarnings(ClusterWarnings warnings, StateStore store, NodeAgentStates agents, CurrentMode mode)
     : IDetector, IStatefulService
 {
     private readonly Lock _lock = new();
@@ -157,7 +156,7 @@ internal sealed class DrainWarnings(
     {
         // An update of the drain moves its deadline, and keeps its start.
         var allowed = strategy.ForceDeadline.ToDateTimeOffset() - strategy.StartedAt.ToDateTimeOffset();
-        var (moved, needed) = drain.Moves.Slowest(store.Current, strategy.StartedAt);
+        var (moved, needed) = drain.Moves.Slowest(store.Current, strategy.StartedAt, allowed);
         if (needed / TimeSpan.NanosecondsPerTick > allowed.Ticks)
         {
             warnings.Report(WarningKind.ForcedDrain, subject: "quick", (node, moved, needed, allowed, drain), static seen => new Mistake(
@@ -169,9 +168,8 @@ internal sealed class DrainWarnings(
         }
     }
 
-    // Calls of a test's fixture or of the dashboard are not in the journal, so they have no Sequence.
-    private bool IsOfClient(WriteCause request) =>
-        request.Path.StartsWith("/v1/node/", StringComparison.Ordinal) && (request.Sequence is not null || settings.Journal.Capacity == 0);
+    private static bool IsOfClient(WriteCause request) =>
+        request.IsOfClient && request.Path.StartsWith("/v1/node/", StringComparison.Ordinal);
 
     /// <param name="Request">The last request for the drain.</param>
     private sealed record ClientDrain(WriteCause Request, DrainMoves Moves);
