@@ -68,6 +68,18 @@ public sealed class SlowHealthTests
         Assert.Equal(expected, Assert.Single(cluster.Deployments).Status);
     }
 
+    // A drain waits for any health of a replacement, and quick clients have no healthy_deadline.
+    [Fact]
+    public async Task PoststopSidecar_IsUnhealthyAtOnce_WithQuickClients()
+    {
+        await using var cluster = await StartAsync(new() { UseJobTimes = false });
+        await cluster.RegisterJobAsync(WithPoststop(isSidecar: true));
+
+        await cluster.AdvanceAsync(1);
+
+        Assert.False(HealthOf(cluster));
+    }
+
     private static string WithPoststop(bool isSidecar) => $$"""
         {"ID": "web", "TaskGroups": [{"Name": "g",
           "Update": {"MinHealthyTime": {{Second}}, "HealthyDeadline": {{15 * Second}}, "ProgressDeadline": {{25 * Second}} },
