@@ -1,6 +1,7 @@
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace NomadNodes.Testing;
 
@@ -76,12 +77,23 @@ public static class WebApplicationFactoryExtensions
 
             if (useClock)
             {
-                builder.ConfigureTestServices(services => services.AddNomadClock(nomad));
+                builder.ConfigureTestServices(services => AddClock(services, nomad));
             }
             else if (nomad.TimeProvider is { } time)
             {
                 builder.ConfigureTestServices(services => services.AddSingleton(time));
             }
         });
+    }
+
+    // The service has registered all that it has in production, so it gets no factory of clients that it lacks there.
+    private static void AddClock(IServiceCollection services, NomadServer nomad)
+    {
+        var hasFactory = services.Any(service => service.ServiceType == typeof(IHttpClientFactory) && !service.IsKeyedService);
+        services.AddNomadClock(nomad);
+        if (!hasFactory)
+        {
+            services.RemoveAll<IHttpClientFactory>();
+        }
     }
 }

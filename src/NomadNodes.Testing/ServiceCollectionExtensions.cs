@@ -12,8 +12,9 @@ public static class ServiceCollectionExtensions
     /// shorter than <c>wait</c> + <c>wait</c>/16. For all other requests, it measures only real time.
     /// </summary>
     /// <remarks>
-    /// You can call this method before or after <c>AddHttpClient</c>. If the service registers a <see cref="TimeProvider"/> with
-    /// <c>AddSingleton</c>, call this method afterwards, because the last registration wins.
+    /// You can call this method before or after <c>AddHttpClient</c>. Without that call, a request for the factory throws an exception.
+    /// If the service registers a <see cref="TimeProvider"/> with <c>AddSingleton</c>, call this method afterwards, because the last
+    /// registration wins.
     /// </remarks>
     /// <param name="services">The services of the host.</param>
     /// <param name="nomad">The server.</param>

@@ -84,12 +84,14 @@ public sealed class AddNomadClockTests
     }
 
     [Fact]
-    public async Task ServiceWithoutAddHttpClient_GetsNoFactory()
+    public async Task ServiceWithoutAddHttpClient_GetsAnErrorThatNamesIt()
     {
         await using var nomad = await StartAsync();
         await using var services = new ServiceCollection().AddNomadClock(nomad).BuildServiceProvider();
 
-        Assert.Null(services.GetService<IHttpClientFactory>());
+        var error = Assert.Throws<InvalidOperationException>(services.GetService<IHttpClientFactory>);
+
+        Assert.Contains("AddHttpClient", error.Message, StringComparison.Ordinal);
     }
 
     private static Task<NomadServer> StartAsync() => NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

@@ -41,6 +41,16 @@ public sealed class WorkerServiceTests
     }
 
     [Fact]
+    public async Task ServiceWithoutAddHttpClient_HasNoFactory_AsInProduction()
+    {
+        await using var nomad = await StartAsync();
+        await using var service = new Factory(_ => { }).WithNomad(nomad, useClock: true);
+
+        Assert.False(service.Services.GetRequiredService<IServiceProviderIsService>().IsService(typeof(IHttpClientFactory)));
+        Assert.Same(nomad.Clock.Provider, service.Services.GetService<TimeProvider>());
+    }
+
+    [Fact]
     public async Task Sweep_FailsAWorker_WhoseWaitOutlastsItsTimeout()
     {
         var error = await SweepKit.FailAsync(

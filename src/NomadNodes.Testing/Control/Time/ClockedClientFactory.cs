@@ -21,8 +21,9 @@ internal sealed class ClockedClientFactory(
         var registered = services.LastOrDefault(service => service.ServiceType == typeof(IHttpClientFactory) && !service.IsKeyedService);
         if (registered is null)
         {
-            // A service that never calls AddHttpClient gets no factory, as in production.
-            services.AddSingleton(provider => provider.GetService<IHttpMessageHandlerFactory>() is null ? null! : Create(provider));
+            services.AddSingleton(provider => provider.GetService<IHttpMessageHandlerFactory>() is null
+                ? throw new InvalidOperationException("The service needs an IHttpClientFactory, but has not called AddHttpClient.")
+                : Create(provider));
         }
         else if (registered is { Lifetime: ServiceLifetime.Singleton, ImplementationFactory: { } create })
         {
