@@ -44,8 +44,9 @@ internal sealed class JobWriteService(StateStore store, Func<Guid> newId, Server
                 return conflict;
             }
 
-            write.EnterpriseFeature =
-                JobValidation.CommunityErrors(registration.Job).Count == 0 ? null : "a job with multiregion, schedule or numa";
+            write.EnterpriseFeature = EnterpriseFields.AreIn(registration.Job)
+                ? "a job with multiregion, schedule, a NUMA affinity, a Vault namespace or another Consul cluster"
+                : null;
             return JobRegistration.Register(write, registration.LimitSubmission(capabilities.Limits.MaxSourceBytes), known, NewId());
         });
 

@@ -135,10 +135,22 @@ public sealed class JobValidationTests
         Assert.Equal(
             [
                 "Vault \"default\" not enabled but used in the job",
-                "task schedules requires Nomad Enterprise",
                 "numa scheduling requires Nomad Enterprise",
+                "task schedules requires Nomad Enterprise",
             ],
             JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, HasVault: false, () => false), ApiVersion.Default));
+    }
+
+    // Recordings are replayed without a Vault. The messages are those of Nomad 1.11.3.
+    [Theory]
+    [InlineData(true, "multiple Vault namespaces requires Nomad Enterprise, Namespaces: team")]
+    [InlineData(false, "Vault \"default\" not enabled but used in the job")]
+    public void VaultNamespace_NeedsEnterprise(bool hasVault, string expected)
+    {
+        var job = SentJobs.Canonical(SentJobs.OfTask(""" "Vault": {"Namespace": "team"} """));
+
+        Assert.Equal(
+            [expected], JobValidation.Validate(job, new ServerCapabilities(JobLimits.Default, hasVault, () => false), ApiVersion.Default));
     }
 
     [Theory]

@@ -26,6 +26,20 @@ public sealed class FilledNodeApiTests
     }
 
     [Theory]
+    [InlineData("")]
+    [InlineData(""" "HTTPAddr": "10.0.0.7:4747", """)]
+    public async Task AdvertisedAddress_IsThatOfTheAgent_AsOnARealNode(string members)
+    {
+        await using var server = await StartAsync();
+
+        await AddNodeAsync(server, members: members);
+
+        var node = await server.ReadNodeAsync();
+        Assert.Equal(
+            node.GetProperty("HTTPAddr").GetString(), node.GetProperty("Attributes").GetProperty("unique.advertise.address").GetString());
+    }
+
+    [Theory]
     [InlineData("{}", "x86_64")]
     [InlineData("""{"cpu.arch": "arm64"}""", "aarch64")]
     [InlineData("""{"cpu.arch": "s390x"}""", "s390x")]

@@ -54,17 +54,11 @@ internal static class SearchContexts
         {
             Need = ReadJob,
             NeedAmongAll = ns => Permission.OneInNamespace(ns, ScalingPolicies),
-            IsByUuid = true,
             IsNameless = true,
         },
         new("vars") { Need = Permission.AnyVariable, IndexOf = state => state.Variables.Index, Items = SearchTables.Variables },
         new("namespaces") { Need = Permission.AnyOfNamespace, IndexOf = state => state.Namespaces.Index, Items = SearchTables.Namespaces },
-        new("host_volumes")
-        {
-            Need = ns => Permission.Namespace(ns, NamespaceCapability.HostVolumeRead),
-            IsByUuid = true,
-            IsNameless = true,
-        },
+        new("host_volumes") { Need = ns => Permission.Namespace(ns, NamespaceCapability.HostVolumeRead), IsNameless = true },
     ];
 
     public static SearchContext? Find(string name) => All.FirstOrDefault(context => context.Name == name);

@@ -39,17 +39,6 @@ internal static class JobValidation
         return errors;
     }
 
-    /// <summary>Returns the errors that only the community edition has.</summary>
-    public static ValidationErrors CommunityErrors(Job job)
-    {
-        var errors = new ValidationErrors();
-        var tasks = (job.TaskGroups ?? []).SelectMany(group => group.Tasks ?? []).ToList();
-        errors.AddIf(job.Multiregion?.List("Regions") is { Count: > 0 }, "Multiregion jobs are unlicensed.");
-        errors.AddIf(tasks.Exists(task => task.Schedule is not null), "task schedules requires Nomad Enterprise");
-        errors.AddIf(tasks.Exists(task => task.Resources?.NUMA is not null), "numa scheduling requires Nomad Enterprise");
-        return errors;
-    }
-
     private static void AddOwn(ValidationErrors errors, Job job)
     {
         errors.AddIf(job.ID.Length == 0, "Missing job ID");
@@ -89,20 +78,18 @@ internal static class JobValidation
     /// <summary>Adds what depends on the servers and not on the job alone.</summary>
     private static void AddServerRules(ValidationErrors errors, Job job, ServerCapabilities capabilities)
     {
-        var tasks = (job.TaskGroups ?? []).SelectMany(group => group.Tasks ?? []).ToList();
+        var tasks = (job.TaskGroups ?? []).SelectMany(group => group.Tasks ?? []);
         errors.AddIf(
-            !capabilities.HasVault && tasks.Exists(task => task.Vault is not null),
+            !capabilities.HasVault && tasks.Any(task => task.Vault is not null),
             "Vault \"default\" not enabled but used in the job");
-        if (!capabilities.IsEnterprise())
-        {
-            errors.AddRange(CommunityErrors(job));
-        }
-
+        var isCommunity = !capabilities.IsEnterprise();
+        errors.AddRange(isCommunity ? EnterpriseFields.IntegrationErrors(job, capabilities.HasVault) : []);
         errors.AddIf(job.Payload is { Length: > 0 }, OnlyDispatched);
         var limits = capabilities.Limits;
         errors.AddIf(
             job.Priority < LowestPriority || job.Priority > limits.MaxPriority,
             $"job priority must be between [{LowestPriority}, {limits.MaxPriority}]");
         errors.AddRange(TotalCountErrors(job, limits));
+        errors.AddRange(isCommunity ? EnterpriseFields.SchedulingErrors(job) : []);
     }
 }

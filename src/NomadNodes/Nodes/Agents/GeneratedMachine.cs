@@ -11,6 +11,7 @@ internal sealed class GeneratedMachine(MachineSize size)
     public const string CpuArch = "cpu.arch";
     public const string KernelArch = "kernel.arch";
 
+    private const string Advertised = "unique.advertise.address";
     private const string Hostname = "unique.hostname";
     private const string IPAddress = "unique.network.ip-address";
     private const string Release = "nomad.version";
@@ -53,7 +54,8 @@ internal sealed class GeneratedMachine(MachineSize size)
     {
         var shared = _attributes[(integrations.Consul ? 2 : 0) + (integrations.Vault ? 1 : 0)] ??=
             CompactMap<string>.Of(Attributes(integrations));
-        return shared.With([Hostname, IPAddress, Release, ConsulDatacenter], [node.Name, address, release, node.Datacenter]);
+        return shared.With(
+            [Advertised, Hostname, IPAddress, Release, ConsulDatacenter], [node.HTTPAddr, node.Name, address, release, node.Datacenter]);
     }
 
     private static NodeResources ResourcesOf(MachineSize size)
@@ -127,6 +129,7 @@ internal sealed class GeneratedMachine(MachineSize size)
         ["plugins.cni.version.host-local"] = "v1.8.0",
         ["plugins.cni.version.loopback"] = "v1.8.0",
         ["plugins.cni.version.portmap"] = "v1.8.0",
+        [Advertised] = "",
         [Hostname] = "",
         [IPAddress] = "",
         ["unique.storage.bytestotal"] = Text(size.DiskMB * MiB),

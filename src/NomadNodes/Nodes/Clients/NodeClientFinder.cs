@@ -29,7 +29,8 @@ internal sealed class NodeClientFinder(StateStore store, NodeAgentStates agents,
             return ClientErrors.UnknownNode(unknown, id);
         }
 
-        return agents.Of(known).HasPath(node) ? node : ClientErrors.NoPath;
+        // Nomad: a node is found by its ID in capitals, but its connection is not.
+        return node.ID == id && agents.Of(known).HasPath(node) ? node : ClientErrors.NoPath;
     }
 
     /// <summary>Finds an allocation whose client has received the request, or whose client the server can connect to.</summary>
