@@ -55,6 +55,38 @@ public sealed class WaitingMetadataTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task LoadOfASavedState_NamesTheNodeAndTheKeys_ThatWait()
+    {
+        await ApplyAsServiceAsync();
+        var state = await _server.SendOkAsync("GET", "/_emulator/state?secrets=true");
+
+        var response = await _server.SendOkAsync("PUT", "/_emulator/state", state.GetRawText());
+
+        Assert.Contains(
+            $"'{(await _server.ReadNodeAsync()).GetProperty("Name")}' (added, changed, hidden, removed, replaced).",
+            Assert.Single(response.GetProperty("Warnings").EnumerateArray()).GetString(),
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/_emulator/state")]
+    [InlineData("/_emulator/nodes")]
+    public async Task EditedMetaOfASeed_WinsOverDynamicMeta(string path)
+    {
+        var response = await _server.SendOkAsync("PUT", path, $$"""
+            {"Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready", "Meta": {"added": "new", "changed": "new", "same": "1"},
+              "DynamicMeta": {"added": null, "changed": "old", "deleted": "old", "hiding": "old", "same": "1"},
+              "HiddenMeta": {"added": "static", "hiding": "static"} }]}
+            """);
+
+        Assert.False(response.TryGetProperty("Warnings", out _));
+        Assert.Equal("added=new changed=new same=1", await MetaAfterAsync("1m"));
+        Assert.Equal(
+            "Dynamic: added=new changed=new hiding= same=1; Meta: added=new changed=new same=1; Static: added=static hiding=static",
+            await LayersAsync());
+    }
+
+    [Fact]
     public async Task Change_StaysStored_ThroughARestoreAsNomad()
     {
         await _server.SendOkAsync("PUT", "/_emulator/snapshots/a");

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Emulator.Seeding;
@@ -110,8 +111,26 @@ internal static class StateDocumentReader
         {
             document = new SeedJobs(document, limits).Read(root, errors);
         }
+        else
+        {
+            WarnOfWaitingMetadata(document.Nodes ?? [], errors);
+        }
 
         return CompleteNodes(document, root, errors);
+    }
+
+    // An edit of Meta looks the same as a change that a client has not sent yet.
+    private static void WarnOfWaitingMetadata(IReadOnlyList<Node> nodes, DocumentErrors errors)
+    {
+        var waiting = nodes.Where(ClientMetadata.WaitsIn)
+            .Select(node => $"'{node.Name}' ({string.Join(", ", ClientMetadata.WaitingKeysOf(node).Order(StringComparer.Ordinal))})");
+        if (string.Join(", ", waiting) is { Length: > 0 } list)
+        {
+            errors.Warn(
+                nameof(Node.DynamicMeta),
+                () => $"Nodes: Meta differs from DynamicMeta, whose values will replace it as waiting changes: {list}. "
+                    + "If you have edited Meta, make the same edit in DynamicMeta.");
+        }
     }
 
     private static StateDocument CompleteNodes(StateDocument document, JsonElement root, DocumentErrors errors)

@@ -43,7 +43,15 @@ internal sealed record ClientMetadata(IReadOnlyDictionary<string, string> Static
     }
 
     /// <summary>Gets whether the node stores a change that its client has not sent yet.</summary>
-    public static bool WaitsIn(Node node) => node.DynamicMeta?.Any(pair => node.Meta?.GetValueOrDefault(pair.Key) != pair.Value) == true;
+    public static bool WaitsIn(Node node) => WaitingKeysOf(node).Any();
+
+    public static IEnumerable<string> WaitingKeysOf(Node node) =>
+        node.DynamicMeta?.Where(pair => node.Meta?.GetValueOrDefault(pair.Key) != pair.Value).Select(pair => pair.Key) ?? [];
+
+    /// <summary>Returns the node with layers that agree with its Meta, which a user may have edited.</summary>
+    public static Node FollowMeta(Node node) => WaitsIn(node)
+        ? Of(node).With(WaitingKeysOf(node).Select(key => KeyValuePair.Create(key, node.Meta?.GetValueOrDefault(key)))).KeepIn(node)
+        : node;
 
     /// <summary>Returns the node with the effective values, and with the layers.</summary>
     public Node ApplyTo(Node node) => KeepIn(node with { Meta = Merged });
