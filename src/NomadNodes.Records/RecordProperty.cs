@@ -43,7 +43,7 @@ internal sealed class RecordProperty
     /// <summary>Gets whether the stored JSON contains the property.</summary>
     public bool IsInStoredForm { get; }
 
-    /// <summary>Gets whether earlier versions stored the value as clients sent it.</summary>
+    /// <summary>Gets whether the stored value can have fields of the wrong type, which a reader leaves out.</summary>
     public bool IsSentBlock { get; }
 
     /// <summary>Gets whether the value is one of Nomad's statuses.</summary>

@@ -112,7 +112,7 @@ public sealed class SavedFormTests(TestServer server) : IClassFixture<TestServer
     {
         const string Several = """
             {"Name": "a", "Status": "ready", "Meta": {"rack": "<7>"}, "ExtraAttributes": {"a": "1"}}
-            {"Job": {"ID": "web", "Evaluate": false, "TaskGroups": [{"Name": "g", "Services": [{"Name": "s", "Tags": 7}],
+            {"Job": {"ID": "web", "Evaluate": false, "TaskGroups": [{"Name": "g", "Services": [{"Name": "s", "Tags": ["a"]}],
              "Tasks": [{"Name": "t", "Driver": "docker", "KillTimeout": "7s", "Config": {"args": ["a"], "labels": {"b": 1.5}}}]}]}}
             """;
         var plain = file is null ? Several : await File.ReadAllTextAsync(Repository.PathOf("src", "NomadNodes", "Seeds", file));

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
 
@@ -9,37 +7,6 @@ namespace NomadNodes.Emulator.Seeding;
 internal static class IgnoredJobValues
 {
     private const string Duration = "a duration with a unit up to hours, such as \"90s\" or \"24h\"";
-
-    /// <summary>Finds all values with a wrong type. The decoder reports only the first one.</summary>
-    /// <param name="member">The member that has the value, or null.</param>
-    public static void FindWrongTypes(JsonElement value, JsonTypeInfo type, JsonPropertyInfo? member, string place, DocumentErrors errors)
-    {
-        switch (type.Kind, value.ValueKind)
-        {
-            case (JsonTypeInfoKind.Object or JsonTypeInfoKind.Dictionary, JsonValueKind.Object):
-                foreach (var property in value.EnumerateObject())
-                {
-                    var name = CheckedJson.NameOf(property);
-                    var known = SavedValues.FindMember(type, name);
-                    if ((known?.PropertyType ?? type.ElementType) is { } inner)
-                    {
-                        FindWrongTypes(property.Value, type.Options.GetTypeInfo(inner), known, $"{place}.{name}", errors);
-                    }
-                }
-
-                break;
-            case (JsonTypeInfoKind.Enumerable, JsonValueKind.Array):
-                foreach (var (at, element) in value.EnumerateArray().Index())
-                {
-                    FindWrongTypes(element, type.Options.GetTypeInfo(type.ElementType!), null, $"{place}[{at}]", errors);
-                }
-
-                break;
-            case (_, not JsonValueKind.Null) when !Fits(value, type):
-                errors.Warn(place, () => $"{place}: has the wrong type and was ignored.{WantedType.Advice(type, member, value)}");
-                break;
-        }
-    }
 
     /// <summary>Finds the values that <see cref="TaskConfig"/> cannot read.</summary>
     public static void FindInConfigs(Job job, string place, DocumentErrors errors)
@@ -76,18 +43,5 @@ internal static class IgnoredJobValues
         }
 
         void Warn(string name, string wanted) => errors.Warn(name, () => $"{place}.{name}: is not valid and was ignored. Use {wanted}.");
-    }
-
-    private static bool Fits(JsonElement value, JsonTypeInfo type)
-    {
-        try
-        {
-            value.Deserialize(type);
-            return true;
-        }
-        catch (JsonException)
-        {
-            return false;
-        }
     }
 }

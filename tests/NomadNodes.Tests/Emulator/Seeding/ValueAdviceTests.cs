@@ -54,7 +54,6 @@ public sealed class ValueAdviceTests : ServerTest
     }
 
     [Theory]
-    [InlineData("""{"Min": "1", "Max": "10", "Enabled": "false"}""", "{}", "Scaling.Min Scaling.Max Scaling.Enabled")]
     [InlineData("null", """{"run_for": "1d", "exit_code": "1"}""", "Tasks[0].Config.run_for Tasks[0].Config.exit_code")]
     [InlineData("null", """{"kill_after": 30}""", "Tasks[0].Config.kill_after")]
     [InlineData("""{"Min": 1, "Max": 10}""", """{"run_for": "24h", "exit_code": 0}""", "")]

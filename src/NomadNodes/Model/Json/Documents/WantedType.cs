@@ -36,7 +36,7 @@ internal static partial class WantedType
 
     /// <param name="member">The member that has the type, or null for an element.</param>
     /// <param name="value">The wrong value, if it is known.</param>
-    public static string Advice(JsonTypeInfo type, JsonPropertyInfo? member, JsonElement value)
+    private static string Advice(JsonTypeInfo type, JsonPropertyInfo? member, JsonElement value)
     {
         var takes = member?.AttributeProvider?.GetCustomAttributes(inherit: false).OfType<TakesAttribute>().FirstOrDefault();
         var wanted = takes is not null ? takes.Values

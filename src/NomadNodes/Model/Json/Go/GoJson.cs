@@ -13,13 +13,8 @@ internal static class GoJson
     /// only white space.
     /// </returns>
     public static string? Decode<T>(ReadOnlySpan<byte> body, GoObject<T> form, T target)
-        where T : class, new() => Decode(body, form, target, out _);
-
-    /// <summary>Parses a body like the other overload, and also returns the <see cref="GoErrorContext.MismatchPath"/>.</summary>
-    public static string? Decode<T>(ReadOnlySpan<byte> body, GoObject<T> form, T target, out IReadOnlyList<string> mismatchPath)
         where T : class, new()
     {
-        mismatchPath = [];
         var syntax = GoSyntax.Check(body, out var value);
         if (syntax is not null)
         {
@@ -29,7 +24,6 @@ internal static class GoJson
         var errors = new GoErrorContext();
         var reader = new GoReader(value, errors);
         form.TryRead(ref reader, ref target);
-        mismatchPath = errors.MismatchPath;
         return errors.Text;
     }
 }

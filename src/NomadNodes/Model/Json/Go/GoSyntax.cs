@@ -347,9 +347,6 @@ internal sealed class GoErrorContext
     /// <summary>Gets the error text, or null.</summary>
     public string? Text { get; private set; }
 
-    /// <summary>Gets the names of the members that lead to the value with a wrong type. It is empty for any other error.</summary>
-    public IReadOnlyList<string> MismatchPath { get; private set; } = [];
-
     /// <summary>Gets whether the parsing must stop.</summary>
     public bool Aborted { get; private set; }
 
@@ -388,7 +385,6 @@ internal sealed class GoErrorContext
         var place = _path.Count == 0 ? "value" : $"struct field {_struct}.{string.Join('.', _path)}";
         var value = number.IsEmpty ? kind : $"{kind} {Encoding.ASCII.GetString(number)}";
         Text = $"json: cannot unmarshal {value} into Go {place} of type {type}";
-        MismatchPath = [.. _path];
     }
 
     public void Save(string text) => Text ??= text;
@@ -397,7 +393,6 @@ internal sealed class GoErrorContext
     public void Abort(string text)
     {
         Text = text;
-        MismatchPath = [];
         Aborted = true;
     }
 }
