@@ -318,6 +318,12 @@ class SavedOutput(ServerCase):
         self.load({"Nodes": self.get("/v1/nodes"), "Jobs": [self.get("/v1/job/web")], "Allocs": allocations})
         self.get(f"/v1/node/{A}/allocations", Some(*({"ID": allocation["ID"]} for allocation in allocations)))
 
+    def test_allocations_after_their_node(self) -> None:
+        self.load(SEED_WITH_SECRETS)
+        saved = [self.get(f"/v1/node/{A}"), self.get(f"/v1/node/{A}/allocations")]
+        self.load("\n".join(map(json.dumps, saved)).encode())
+        self.get(f"/v1/node/{A}/allocations", Some(*({"ID": allocation["ID"]} for allocation in saved[1])))
+
     def nodes_by_age(self) -> list[Any]:
         return sorted(self.get("/v1/nodes"), key=lambda node: node["CreateIndex"])
 

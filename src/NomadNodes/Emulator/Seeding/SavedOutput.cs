@@ -5,7 +5,7 @@ using NomadNodes.Model;
 
 namespace NomadNodes.Emulator.Seeding;
 
-/// <summary>Recognizes the nodes, node pools and jobs that the HTTP API and the <c>nomad</c> command print, in a list or alone.</summary>
+/// <summary>Recognizes the nodes, node pools, jobs and allocations that Nomad prints, in a list or alone.</summary>
 internal static class SavedOutput
 {
     public const string Nodes = nameof(StateDocument.Nodes);
@@ -25,7 +25,7 @@ internal static class SavedOutput
         nameof(Node.Meta), nameof(Node.Attributes), nameof(Node.Links), nameof(Node.Resources), nameof(Node.Events),
     };
 
-    /// <summary>Gets the list of a seed in which a value belongs, or null if it is not nodes, node pools or jobs.</summary>
+    /// <summary>Gets the list of a seed in which a value belongs, or null if it is no saved output.</summary>
     public static string? ListOf(JsonElement value) => value.ValueKind switch
     {
         JsonValueKind.Object when IsOfNomad(value) => ListOfRecord(value),
@@ -120,6 +120,11 @@ internal static class SavedOutput
         if (CheckedJson.FindMember(record, nameof(Job.TaskGroups)) is { ValueKind: JsonValueKind.Array })
         {
             return nameof(StateDocument.Jobs);
+        }
+
+        if (names.IsSupersetOf([nameof(Allocation.JobID), nameof(Allocation.NodeID), nameof(Allocation.ClientStatus)]))
+        {
+            return nameof(StateDocument.Allocs);
         }
 
         var canBeNode = names.Overlaps(OnlyOfNodes) || names.All(ModelJson.Default.Node.HasMember);

@@ -46,7 +46,7 @@ internal static class SeedParts
     {
         if (seed.ValueKind != JsonValueKind.Object || CheckedJson.FindMember(seed, nameof(Node.Name)) is not null)
         {
-            return "is neither a seed nor the saved output for nodes or node pools.";
+            return "is neither a seed nor the saved output for nodes, node pools, jobs or allocations.";
         }
 
         if (CheckedJson.FindMember(seed, nameof(StateDocument.Index)) is { ValueKind: not JsonValueKind.Null })

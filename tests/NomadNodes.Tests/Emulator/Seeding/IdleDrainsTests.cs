@@ -63,6 +63,27 @@ public sealed class IdleDrainsTests
         Assert.True(await IsDrainingAsync(server));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Drain_Stays_IfTheSavedAllocationsFollowTheNode(bool asList)
+    {
+        await using var server = await ManualCluster.StartAsync();
+        await server.SendOkAsync("PUT", "/_emulator/state", $$"""
+            {"Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready", "Drain": true}],
+             "Job": {"ID": "chore", "Type": "batch", "Allocs": [{"NodeID": "{{TestServer.NodeId}}", "ClientStatus": "running"}],
+                     "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t", "Driver": "docker"}]}]} }
+            """);
+        var allocs = await server.SendOkAsync("GET", $"/v1/node/{TestServer.NodeId}/allocations");
+        var saved = $"{await server.ReadNodeAsync()} {(asList ? allocs : allocs[0])}";
+
+        var response = await server.SendOkAsync("PUT", "/_emulator/state", saved);
+
+        Assert.Empty(WarningsOf(response));
+        Assert.True(await IsDrainingAsync(server));
+        await server.SendOkAsync("GET", $"/v1/allocation/{allocs[0].GetProperty("ID")}");
+    }
+
     private static async Task<bool> IsDrainingAsync(TestServer server) =>
         (await server.SendOkAsync("GET", $"/v1/node/{TestServer.NodeId}")).GetProperty("Drain").GetBoolean();
 
