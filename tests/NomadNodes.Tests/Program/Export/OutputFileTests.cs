@@ -68,6 +68,14 @@ public sealed class OutputFileTests : IDisposable
     }
 
     [Fact]
+    public void EmptyFile_IsRegular_AndStaysEmpty()
+    {
+        using var file = OwnerOnly.OpenSecret(Seed, FileMode.CreateNew, FileShare.Read);
+
+        Assert.Equal((true, 0L, 0L), (OutputFile.IsRegular(file), file.Length, file.Position));
+    }
+
+    [Fact]
     public void Pipe_IsNotRegular()
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
