@@ -68,7 +68,7 @@ internal static class CommandLine
                 (Option<string>, "") => [option.Name, ""],
                 // The parser would split such a name at its colon.
                 (Option<string>, { } text) when option.Name.Contains(':', StringComparison.Ordinal) => [option.Name, text],
-                (Option<string>, _) => [$"{option.Name}={value}"],
+                (not null, _) => [$"{option.Name}={value}"],
                 _ => [args[i]],
             });
         }
@@ -86,7 +86,9 @@ internal static class CommandLine
         var name = argument.StartsWith('-') ? argument.Split('=', ':')[0] : Credentials.HideIn(argument);
         if (FindOption(command, name) is { } known)
         {
-            return $"{name}: is a switch and has no value. Write {known.Name}.";
+            return known.Arity.MaximumNumberOfValues > 0
+                ? $"{name}: has a value that is not valid. Use true or false."
+                : $"{name}: is a switch and has no value. Write {known.Name}.";
         }
 
         var nearest = Suggestion.Nearest(name.TrimStart('-'), [.. command.Options.Select(option => option.Name.TrimStart('-'))]);

@@ -27,5 +27,7 @@ internal sealed record ExportOptions
 
     public bool KeepValues { get; init; }
 
+    public IReadOnlyCollection<string> KeptKeys { get; init; } = [];
+
     public TlsVariables Tls { get; init; } = new();
 }

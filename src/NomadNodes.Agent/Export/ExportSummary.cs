@@ -22,14 +22,13 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
 
     public bool IsSchedulerPaused { get; set; }
 
-    public int RedactedValues { get; set; }
-
     public int OmittedJobs { get; set; }
 
     public void CountNodeWithoutMetadataLayers() => Interlocked.Increment(ref _withoutLayers);
 
-    public async Task<string> DescribeAsync(ExportedSeed seed, IReadOnlyList<RemoteNode> nodes, IReadOnlyList<RemoteJob> jobs) =>
-        DescribeContent(seed)
+    public async Task<string> DescribeAsync(
+        ExportedSeed seed, IReadOnlyList<RemoteNode> nodes, IReadOnlyList<RemoteJob> jobs, SeedSecrets secrets) =>
+        DescribeContent(seed, secrets)
         + await DescribeForbiddenAsync()
         + DescribeDifferences(nodes, jobs)
         + await RemoteVersion.DescribeAsync(cluster, suitsRehearsal: options.Allocations)
@@ -68,21 +67,23 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
         IEnumerable<string> NodesWhere(Func<RemoteNode, bool> differs) => nodes.Where(differs).Select(node => $"'{node.Name}'");
     }
 
-    private string DescribeContent(ExportedSeed seed)
+    private string DescribeContent(ExportedSeed seed, SeedSecrets secrets)
     {
         var counts = seed.Lists.Select(list => CountText.Of(list.Records.Count, list.Noun));
         var (drains, reason) = options.Allocations ? ("", "finished or stopped") : ("drains, ", "finished, or started by another job");
         var jobs = OmittedJobs > 0 ? $", {CountText.Of(OmittedJobs, "job")} ({reason})" : "";
-        var redacted = RedactedValues > 0
-            ? $" The export replaced {CountText.Of(RedactedValues, "value")} with '{SecretNames.Redacted}', because such "
+        var redacted = secrets.Redacted > 0
+            ? $" The export replaced {CountText.Of(secrets.Redacted, "value")} with '{SecretNames.Redacted}', because such "
                 + "values may be secret (--keep-values keeps them)."
+                + Listing("--keep KEY[,KEY…] keeps the values of these redacted keys", secrets.RedactedKeys)
             : "";
+        var work = options.Allocations ? "" : " Without allocations, a rehearsal of this copy proves nothing about the original.";
         var metadata = _withoutLayers > 0
             ? $" The metadata of {CountText.Of(_withoutLayers, "ready node")} is all static in the seed, "
                 + "because the client did not return it."
             : "";
         return $"Exported from {cluster.Address}: {string.Join(", ", counts)}. Not included: node secrets, ACL tokens, variables, {drains}"
-            + $"history{jobs}.{redacted} Secrets can remain, so read the seed before you share it."
+            + $"history{jobs}.{work}{redacted} Secrets can remain, so read the seed before you share it."
             + Listing("Left out because NomadNodes does not support them", UnsupportedMembers)
             + metadata;
     }

@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using NomadNodes.Http;
+using NomadNodes.Model;
 using static NomadNodes.Cli.Export.TextRule;
 
 namespace NomadNodes.Cli.Export;
@@ -7,31 +9,26 @@ namespace NomadNodes.Cli.Export;
 /// Decides each field of a job that can hold a string. Names, fixed words, paths and all that the scheduler reads are kept, and free text
 /// is redacted. A field that is not listed is redacted too. Each block comes before the blocks that contain it.
 /// </summary>
-internal static class JobTexts
+internal static partial class JobTexts
 {
-    private static readonly TextRule Tag = new(RedactTag);
+    private static readonly TextRule Tag = new(RedactTag) { KeyOf = NameOfTag };
+
+    // An image or an address is a name, unless it has a user or parameters.
+    private static readonly TextRule Address = new(text => UserOrParameter().IsMatch(text) ? SecretNames.Redacted : text);
 
     private static readonly TextRule PathWithQuery =
         new(path => path.Split('?', 2) is [var start, not ""] ? $"{start}?{SecretNames.Redacted}" : path);
 
     private static readonly TextRule Options = Map(name => name switch
     {
-        "image" => Searched,
+        "image" => Address,
         "ports" or "port_map" => Kept,
         // Simulated clients read these.
         "run_for" or "kill_after" or "exit_code" => Kept,
-        _ => EmbeddedSecrets.IsSecretName(name) ? Redacted : Number,
+        _ => Redacted,
     });
 
-    // Autoscalers act on a policy, so it is like metadata. The name of a check says nothing about its values.
-    private static readonly TextRule Policy = new(EmbeddedSecrets.Redact, name => name.ToUpperInvariant() switch
-    {
-        "CHECK" => new(EmbeddedSecrets.Redact, _ => Policy!),
-        "COMMAND" or "ARGS" or "ENV" or "HEADER" => Redacted,
-        _ => EmbeddedSecrets.IsSecretName(name) ? Redacted : Policy!,
-    });
-
-    private static readonly TextRule Scaling = Block((Kept, ["ID", "Type"]), (Map(_ => Kept), ["Target"]), (Policy, ["Policy"]));
+    private static readonly TextRule Scaling = Block((Kept, ["ID", "Type"]), (Map(_ => Kept), ["Target"]), (Map(PolicyValue), ["Policy"]));
 
     private static readonly TextRule Condition = Keeping("LTarget", "RTarget", "Operand");
 
@@ -59,7 +56,7 @@ internal static class JobTexts
 
     private static readonly TextRule Identity = Block(
         (Kept, ["Name", "ChangeMode", "ChangeSignal", "Filepath", "ServiceName"]),
-        (Searched, ["Audience"]),
+        (Address, ["Audience"]),
         (Redacted, ["ExtraClaims"]));
 
     private static readonly TextRule Consul = Keeping("Namespace", "Cluster", "Partition");
@@ -119,8 +116,8 @@ internal static class JobTexts
 
     private static readonly TextRule Service = Block(
         (Kept, ["Name", "TaskName", "PortLabel", "AddressMode", "Namespace", "OnUpdate", "Provider", "Cluster", "Kind"]),
-        (Searched, ["Address"]),
-        (Map(_ => Searched), ["TaggedAddresses"]),
+        (Address, ["Address"]),
+        (Map(_ => Address), ["TaggedAddresses"]),
         (Tag, ["Tags", "CanaryTags"]),
         (Metadata, ["Meta", "CanaryMeta"]),
         (Check, ["Checks"]),
@@ -195,11 +192,21 @@ internal static class JobTexts
 
     private static TextRule Keeping(params string[] names) => Block((Kept, names));
 
-    // The search comes first, because the = can be a part of a password in a URL.
-    private static string RedactTag(string tag) => tag.Split('=', 2) switch
+    private static TextRule PolicyValue(string key) =>
+        new(text => text is "true" or "false" || GoDuration.TryParse(text, out _, out _) ? text : SecretNames.Redacted, PolicyValue)
+        {
+            KeyOf = _ => key,
+        };
+
+    private static string NameOfTag(string tag) => string.Concat(tag.TakeWhile(c => char.IsLetterOrDigit(c) || c is '.' or '-' or '_'));
+
+    private static string RedactTag(string tag)
     {
-        [var name, "true" or "false"] => EmbeddedSecrets.Redact(name) + tag[name.Length..],
-        _ when EmbeddedSecrets.Redact(tag).Split('=', 2) is [var name, not ""] => $"{name}={SecretNames.Redacted}",
-        _ => EmbeddedSecrets.Redact(tag),
-    };
+        var name = NameOfTag(tag);
+        return tag[name.Length..] is "" or "=" or "=true" or "=false" ? tag : $"{name}={SecretNames.Redacted}";
+    }
+
+    // The digest of an image, as in redis@sha256:…, is no user.
+    [GeneratedRegex("[?=]|@(?!sha[0-9]+:[0-9a-f]+$)")]
+    private static partial Regex UserOrParameter();
 }

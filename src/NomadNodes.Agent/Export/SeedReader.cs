@@ -34,7 +34,7 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
 
     private static readonly string[] OmittedJobMembersWithoutAllocations = ["Stable", "Dispatched", "ParentID", .. OmittedJobMembers];
 
-    private readonly SeedSecrets _secrets = new(options.KeepValues);
+    private readonly SeedSecrets _secrets = new(options.KeepValues, options.KeptKeys);
     private readonly SeedRecordFactory _records = new();
     private readonly ExportSummary _summary = new(cluster, options);
 
@@ -66,9 +66,8 @@ internal sealed class SeedReader(RemoteCluster cluster, ExportOptions options, T
         }
 
         var seed = new ExportedSeed(lists, options.NodesOnly ? null : await ReadSchedulerAsync());
-        _summary.RedactedValues = _secrets.Redacted;
         _summary.UnsupportedMembers = _records.UnsupportedMembers;
-        return (seed, await _summary.DescribeAsync(seed, nodes, jobs));
+        return (seed, await _summary.DescribeAsync(seed, nodes, jobs, _secrets));
     }
 
     private static bool IsChanged(JsonObject ns) => ns.Text("Name") != DefaultNamespace

@@ -2,28 +2,35 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
 namespace NomadNodes.Cli.Export;
 
 /// <summary>Replaces the values of a seed that can be secret, and counts them. Several threads can redact different jobs.</summary>
-/// <param name="keeps">Whether to keep all values.</param>
-internal sealed partial class SeedSecrets(bool keeps)
+/// <param name="keepsAll">Whether to keep all values.</param>
+/// <param name="keptKeys">The keys of metadata, tags and scaling policies whose values stay.</param>
+internal sealed partial class SeedSecrets(bool keepsAll, IReadOnlyCollection<string> keptKeys)
 {
-    private readonly ConcurrentDictionary<string, bool> _nodeKeysOfJobs = new();
+    // The references of jobs to nodes, such as meta.rack.
+    private readonly ConcurrentDictionary<string, bool> _references = new();
+    private readonly ConcurrentDictionary<string, bool> _redactedKeys = new();
     private int _redacted;
 
     /// <summary>Gets the number of replaced values.</summary>
     public int Redacted => _redacted;
 
+    /// <summary>Gets the keys of the replaced values that <c>--keep</c> can keep.</summary>
+    public IEnumerable<string> RedactedKeys => _redactedKeys.Keys;
+
     public void RedactJob(JsonObject job)
     {
-        if (!keeps)
+        Visit(job, JobTexts.Job);
+        // A copy cannot need what only a redacted value has referred to, such as the password in an environment variable.
+        foreach (var reference in StringsIn(job).SelectMany(text => NodeReference().Matches(text)))
         {
-            RedactDispatch(job);
-            Visit(job, JobTexts.Job);
-            NoteNodeKeys(job);
+            _references.TryAdd(reference.Groups[1].Value, true);
         }
     }
 
@@ -34,46 +41,17 @@ internal sealed partial class SeedSecrets(bool keeps)
         var before = _redacted;
         foreach (var layer in node.Where(member => member.Key.EndsWith(nameof(Node.Meta), StringComparison.Ordinal)))
         {
-            RedactMetadata(layer.Value, key => !_nodeKeysOfJobs.ContainsKey(key));
+            Visit(layer.Value, TextRule.Map(key => RuleOf("meta", key)));
         }
 
+        Visit(node[nameof(Node.Attributes)], TextRule.Map(key => RedactedMetadata.Includes(key) ? RuleOf("attr", key) : TextRule.Kept));
         return _redacted > before;
+
+        TextRule RuleOf(string map, string key) => _references.ContainsKey($"{map}.{key}") ? TextRule.Kept : TextRule.Metadata.Of(key);
     }
 
-    /// <summary>Redacts the metadata and the description of a node pool or a namespace. Nomad: a job cannot refer to them.</summary>
-    public void RedactMetadataOf(JsonObject record)
-    {
-        if (!keeps)
-        {
-            Visit(record["Meta"], TextRule.Metadata);
-            RedactValue(record["Description"], TextRule.Searched, other => record["Description"] = other);
-        }
-    }
-
-    private void RedactMetadata(JsonNode? metadata, Func<string, bool> mayChange)
-    {
-        if (keeps || metadata is not JsonObject values)
-        {
-            return;
-        }
-
-        foreach (var (key, value) in values.Where(pair => mayChange(pair.Key)).ToList())
-        {
-            RedactValue(value, TextRule.Metadata.Of(key), other => values[key] = other);
-        }
-    }
-
-    // A copy cannot need what only a redacted value has referred to, such as the password in an environment variable.
-    private void NoteNodeKeys(JsonObject redactedJob)
-    {
-        foreach (var text in StringsIn(redactedJob))
-        {
-            foreach (Match reference in NodeMetadataReference().Matches(text))
-            {
-                _nodeKeysOfJobs.TryAdd(reference.Groups[1].Value, true);
-            }
-        }
-    }
+    /// <summary>Redacts the metadata of a node pool or a namespace. Nomad: a job cannot refer to it.</summary>
+    public void RedactMetadataOf(JsonObject record) => Visit(record["Meta"], TextRule.Metadata);
 
     private static IEnumerable<string> StringsIn(JsonNode? node) => node switch
     {
@@ -83,24 +61,9 @@ internal sealed partial class SeedSecrets(bool keeps)
         _ => [],
     };
 
-    // A caller can send only the keys that the job declares. The other keys are those of the parent.
-    private void RedactDispatch(JsonObject job)
-    {
-        if (!job.IsTrue("Dispatched") || job["Meta"] is not JsonObject meta)
-        {
-            return;
-        }
-
-        var parameters = job["ParameterizedJob"];
-        foreach (var key in parameters.Items("MetaRequired").Concat(parameters.Items("MetaOptional")).Select(key => key.ToString()))
-        {
-            RedactValue(meta[key], TextRule.Redacted, other => meta[key] = other);
-        }
-    }
-
     private void Visit(JsonNode? node, TextRule rule)
     {
-        switch (node)
+        switch (keepsAll ? null : node)
         {
             case JsonObject members:
                 foreach (var (name, value) in members.ToList())
@@ -112,7 +75,7 @@ internal sealed partial class SeedSecrets(bool keeps)
             case JsonArray list:
                 for (var i = 0; i < list.Count; i++)
                 {
-                    RedactValue(list[i], rule.OfElements, other => list[i] = other);
+                    RedactValue(list[i], rule, other => list[i] = other);
                 }
 
                 break;
@@ -130,17 +93,23 @@ internal sealed partial class SeedSecrets(bool keeps)
             Interlocked.Increment(ref _redacted);
             replace(SecretNames.Redacted);
         }
-        else if (scalar.TryGetValue<string>(out var text) && text.Length > 0)
+        else if (scalar.TryGetValue<string>(out var text) && text.Length > 0 && rule.Redact(text) is var shown && shown != text)
         {
-            var shown = rule.Redact(text);
-            if (shown != text)
+            if (rule.KeyOf?.Invoke(text) is { Length: > 0 } key)
             {
-                Interlocked.Increment(ref _redacted);
-                replace(shown);
+                if (keptKeys.Contains(key))
+                {
+                    return;
+                }
+
+                _redactedKeys.TryAdd(key, true);
             }
+
+            Interlocked.Increment(ref _redacted);
+            replace(shown);
         }
     }
 
-    [GeneratedRegex(@"\$\{meta\.([^}]+)\}")]
-    private static partial Regex NodeMetadataReference();
+    [GeneratedRegex(@"\$\{((?:meta|attr)\.[^}]+)\}")]
+    private static partial Regex NodeReference();
 }

@@ -1,4 +1,5 @@
 using NomadNodes.Http;
+using NomadNodes.Nodes;
 
 namespace NomadNodes.Cli.Export;
 
@@ -13,22 +14,17 @@ internal sealed class TextRule(Func<string, string> redact, Func<string, TextRul
     /// <summary>Gets the rule for free text. HCL sends a password without quotes as a number, so it keeps no number either.</summary>
     public static TextRule Redacted { get; } = new(Replace, _ => Redacted!) { RedactsNumbers = true };
 
-    /// <summary>Gets the rule that keeps only a single number, such as a size. Lists and objects are <see cref="Redacted"/>.</summary>
-    public static TextRule Number { get; } = new(Replace, _ => Redacted) { OfElements = Redacted };
-
     public static TextRule Kept { get; } = new(text => text);
 
-    /// <summary>Gets the rule for a string that stays, except for the credentials in it.</summary>
-    public static TextRule Searched { get; } = new(EmbeddedSecrets.Redact);
-
-    /// <summary>Gets the rule for metadata. Services act on it, so it loses only what is recognized as a secret.</summary>
-    public static TextRule Metadata { get; } =
-        new(EmbeddedSecrets.Redact, name => EmbeddedSecrets.IsSecretName(name) ? Redacted : Metadata!);
+    /// <summary>Gets the rule for metadata. It is free text, except for switches and the keys that Nomad sets.</summary>
+    public static TextRule Metadata { get; } = Map(key => LocalClients.StandardMeta.Any(standard => standard.Key == key)
+        ? Kept
+        : new(text => text is "true" or "false" ? text : Replace(text), _ => Redacted) { RedactsNumbers = true, KeyOf = _ => key });
 
     public bool RedactsNumbers { get; private init; }
 
-    /// <summary>Gets the rule for the elements of a list. By default, it is the rule of the list.</summary>
-    public TextRule OfElements { get => field ?? this; private init; }
+    /// <summary>Gets the key by which <c>--keep</c> names a string. It is null if that option does not apply.</summary>
+    public Func<string, string>? KeyOf { get; init; }
 
     /// <summary>Creates the rule for an object with known fields. Other fields are <see cref="Unknown"/>.</summary>
     public static TextRule Block(params (TextRule Rule, string[] Names)[] fields)

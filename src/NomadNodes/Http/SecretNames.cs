@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace NomadNodes.Http;
 
-/// <summary>The names of secrets, for the journal and for <c>export</c>. A secret with an unusual name cannot be recognized.</summary>
+/// <summary>The names of secrets, for the journal and the log. A secret with an unusual name cannot be recognized.</summary>
 internal static class SecretNames
 {
     /// <summary>The text that replaces a secret.</summary>

@@ -31,7 +31,9 @@ public sealed class CommandLineTests
         await CommandLine.RunAsync(command, [.. args, "--nodes-only", "--from=http://nomad.example"], TextWriter.Null, errors);
 
         Assert.Equal("", errors.ToString());
-        Assert.Equal(new ExportOptions { From = new Uri("http://nomad.example"), Token = token, NodesOnly = true }, options);
+        Assert.Equal(
+            new ExportOptions { From = new Uri("http://nomad.example"), Token = token, NodesOnly = true, KeptKeys = options!.KeptKeys },
+            options);
     }
 
     [Theory]

@@ -127,10 +127,10 @@ public sealed class LinuxFormTests
     public async Task Export_ReadsBothForms()
     {
         await using var server = await StartDemoAsync("2.0");
-        var expected = await Copies.ExportAsync(server, "--allocations");
+        var expected = await Copies.ExportAsync(server);
 
         SwitchTo(server, "2.0-macos");
-        var (seed, summary) = await Copies.ExportAsync(server, "--allocations");
+        var (seed, summary) = await Copies.ExportAsync(server);
 
         Assert.Equal(expected.Summary, Regex.Replace(summary, @" Start the server with --NomadVersion \S+-macos\. Pass [^.]+\.", ""));
         Assert.Equal(WithoutForm(expected.Seed), WithoutForm(seed));

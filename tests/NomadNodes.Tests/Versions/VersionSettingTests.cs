@@ -124,7 +124,7 @@ public sealed class VersionSettingTests
         using var summary = new StringWriter();
 
         var code = await ExportCommand.RunAsync(
-            ["--from", server.App.Address.ToString()], _ => null, TimeProvider.System, TextWriter.Null, summary);
+            ["--from", server.App.Address.ToString(), "--nodes-only"], _ => null, TimeProvider.System, TextWriter.Null, summary);
 
         Assert.Equal(0, code);
         Assert.EndsWith(expected, summary.ToString().TrimEnd(), StringComparison.Ordinal);

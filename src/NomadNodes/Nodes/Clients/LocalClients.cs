@@ -7,7 +7,7 @@ namespace NomadNodes.Nodes;
 internal static class LocalClients
 {
     // The metadata that every client of a standard installation reports.
-    private static readonly KeyValuePair<string, string>[] StandardMeta =
+    internal static readonly KeyValuePair<string, string>[] StandardMeta =
     [
         new("connect.gateway_image", "docker.io/envoyproxy/envoy:v${NOMAD_envoy_version}"),
         new("connect.log_level", "info"),

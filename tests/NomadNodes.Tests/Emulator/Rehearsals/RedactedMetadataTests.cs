@@ -11,7 +11,8 @@ public sealed class RedactedMetadataTests : IAsyncLifetime
 {
     private const string Cluster = """
         {"Fill": true, "Nodes": [
-          {"Name": "a", "Status": "ready", "Meta": {"rack": "r1", "state": "unredacted", "unique.host_key": "k"}},
+          {"Name": "a", "Status": "ready", "Meta": {"rack": "r1", "state": "pii-redacted", "unique.host_key": "k"},
+           "Attributes": {"platform.gce.attr.role": "web"}},
           {"Name": "b", "Status": "ready", "Meta": {"shard_key": "eu", "proxy": "http://me:abc@nomad.example"}}]}
         """;
 
@@ -32,7 +33,8 @@ public sealed class RedactedMetadataTests : IAsyncLifetime
     [InlineData(""" "/Meta/unique.host_key" matches k""", "'unique.host_key'")]
     [InlineData("abc in Meta.proxy", "'proxy'")]
     [InlineData("any Meta as _, value { value == eu }", "'proxy', 'shard_key', 'unique.host_key'")]
-    [InlineData("""ComputedClass != "v1:1" """, "'proxy', 'shard_key'")]
+    [InlineData(""" "/Attributes/platform.gce.attr.role" == web""", "'platform.gce.attr.role'")]
+    [InlineData("""ComputedClass != "v1:1" """, "'platform.gce.attr.role', 'proxy', 'shard_key'")]
     public async Task Endpoint_RejectsAFilter_ThatReadsARedactedValue(string filter, string keys)
     {
         using var body = new StringContent(await LoadCopyAsync(filter));
@@ -42,12 +44,12 @@ public sealed class RedactedMetadataTests : IAsyncLifetime
         var error = await response.Content.ReadAsStringAsync();
         Assert.Equal(400, (int)response.StatusCode);
         Assert.Contains($"Filter: reads redacted metadata ({keys})", error, StringComparison.Ordinal);
-        Assert.Contains("--keep-values", error, StringComparison.Ordinal);
+        Assert.Contains("with --keep ", error, StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("Meta.rack == r1")]
-    [InlineData("Meta.state == unredacted")]
+    [InlineData(""" Meta.state == "pii-redacted" """)]
     [InlineData("shard_key in Meta")]
     [InlineData("Meta.shard_key is not empty")]
     public async Task Endpoint_AcceptsAFilter_ThatSelectsTheSameNodes(string filter)
@@ -63,14 +65,14 @@ public sealed class RedactedMetadataTests : IAsyncLifetime
         var (code, errors) = await RehearseAsync();
 
         Assert.Equal(1, code);
-        Assert.Matches("'shard_key'.* --keep-values", errors);
-        Assert.Equal((0, ""), await RehearseAsync("--keep-values"));
+        Assert.Matches("'shard_key'.* --keep shard_key,", errors);
+        Assert.Equal((0, ""), await RehearseAsync("--keep", "shard_key"));
     }
 
     /// <returns>The body of a rehearsal.</returns>
     private async Task<string> LoadCopyAsync(string filter)
     {
-        await Copies.LoadAsync(_server, (await Copies.ExportAsync(_server)).Seed);
+        await Copies.LoadAsync(_server, (await Copies.ExportAsync(_server, "--keep", "rack,state")).Seed);
         return JsonSerializer.Serialize(new { Filter = filter, Runs = 1 });
     }
 

@@ -45,7 +45,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
             """);
 
         var (_, ofNodes) = await ExportAsync(_server, "--token", OtherId, "--nodes-only");
-        var (_, summary) = await ReplaceByCopyAsync("--token", OtherId, "--allocations");
+        var (_, summary) = await ReplaceByCopyAsync("--token", OtherId);
 
         Assert.Contains("further node pools", ofNodes);
         Assert.Contains("The token cannot read: node pool 'gpu'.", summary);
@@ -70,7 +70,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
     {
         await RunAsync(_server, "web", "service");
 
-        var (seed, summary) = await ReplaceByCopyAsync("--allocations");
+        var (seed, summary) = await ReplaceByCopyAsync();
 
         Assert.True((await ReadAsync("/v1/job/web", "Stable")).GetBoolean());
         Assert.DoesNotContain("Evaluate", seed);
@@ -83,7 +83,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
     {
         await RunAsync(_server, "web", "service", TwoHosts);
 
-        var (_, summary) = await ReplaceByCopyAsync("--allocations");
+        var (_, summary) = await ReplaceByCopyAsync();
 
         Assert.Contains("rollouts of these jobs: 'web'.", summary);
         Assert.Equal(["'web' g: 1 running, 1 queued"], await CountsAsync(_server));
@@ -104,7 +104,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         await ReportAsync(_server, NodeId, "web", "failed");
         await AdvanceAsync(_server, "5s");
 
-        await ReplaceByCopyAsync("--allocations");
+        await ReplaceByCopyAsync();
 
         Assert.Equal(status, (await ReadAsync("/v1/job/web", "Status")).GetString());
         await AdvanceAsync(_server, "70s");
@@ -125,7 +125,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
             await _server.SendOkAsync("DELETE", $"/_emulator/node/{OtherId}");
         }
 
-        var (_, summary) = await ReplaceByCopyAsync("--allocations");
+        var (_, summary) = await ReplaceByCopyAsync();
         await _server.SendOkAsync("PUT", "/v1/job/chore/evaluate", """{"JobID": "chore"}""");
         await AdvanceAsync(_server, "1m");
 
@@ -144,9 +144,9 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         var child = $"/v1/job/{dispatch.GetProperty("DispatchedJobID")}";
         await AdvanceAsync(_server, "1m");
 
-        var (plain, _) = await ExportAsync(_server);
-        var (kept, _) = await ExportAsync(_server, "--allocations", "--keep-values");
-        await ReplaceByCopyAsync("--allocations");
+        var (plain, _) = await ExportAsync(_server, "--allocations", "false");
+        var (kept, _) = await ExportAsync(_server, "--keep-values");
+        await ReplaceByCopyAsync("--keep", "team");
 
         Assert.DoesNotContain("dispatch-", plain);
         Assert.Contains("customer", kept);
@@ -167,8 +167,8 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         await DrainAsync(_server, NodeId, TimeSpan.FromMinutes(minutes), ignoresSystem: true);
         var now = (await ReadAsync("/_emulator/clock", "Now")).GetDateTimeOffset();
 
-        var (plain, _) = await ExportAsync(_server);
-        var (seed, summary) = await ExportAsync(_server, now.AddMinutes(passed), "--allocations");
+        var (plain, _) = await ExportAsync(_server, "--allocations", "false");
+        var (seed, summary) = await ExportAsync(_server, now.AddMinutes(passed));
         await LoadAsync(_server, seed);
 
         var drain = await ReadAsync($"/v1/node/{NodeId}", "DrainStrategy");
@@ -182,11 +182,11 @@ public sealed class CopiedWorkTests : IAsyncLifetime
     public async Task WaitingBatchJob_IsNamed_IfADrainHasStoppedSomeOfIt()
     {
         await RunAsync(_server, "chore", "batch", TwoHosts);
-        var (_, before) = await ExportAsync(_server, "--allocations");
+        var (_, before) = await ExportAsync(_server);
         await DrainAsync(_server, NodeId, TimeSpan.FromSeconds(1));
         await AdvanceAsync(_server, "1m");
 
-        var (_, after) = await ExportAsync(_server, "--allocations");
+        var (_, after) = await ExportAsync(_server);
 
         Assert.DoesNotContain("chore", before);
         Assert.Contains("the stopped work of these jobs sooner: 'chore'.", after);
@@ -199,7 +199,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         await _server.SendOkAsync("PUT", $"/_emulator/node/{NodeId}/silence", """{"Silent": true}""");
         await AdvanceAsync(_server, "1m");
 
-        var (_, summary) = await ReplaceByCopyAsync("--allocations");
+        var (_, summary) = await ReplaceByCopyAsync();
         await AdvanceAsync(_server, "20m");
 
         Assert.Contains("never go down in the copy: 'a'. The unknown allocations of these jobs never expire: 'web'.", summary);

@@ -37,7 +37,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         await _server.SendAsync("PUT", "/v1/namespace", """{"Name": "prod", "Description": "that counts"}""");
         var file = Path.Combine(_folder.Path, "seed.json");
 
-        var (code, output, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--output=" + file, "--allocations");
+        var (code, output, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--output=" + file, "--keep-values");
 
         Assert.Equal((0, ""), (code, output));
         Assert.StartsWith($"Exported from {_server.App.Address}: ", summary);
@@ -70,7 +70,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         await _server.RegisterAsync(more: """, "Status": "ready", "Meta": {"a": "1", "b": "2", "c": "3"}""");
         await _server.SendOkAsync("POST", path, """{"Meta": {"a": "moved", "b": null, "d": "new"}}""");
 
-        var (_, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString());
+        var (_, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--keep", "a,b,c,d");
 
         Assert.DoesNotContain("metadata", summary, StringComparison.Ordinal);
         await using var copy = await TestServer.StartAsync();
@@ -106,7 +106,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         await _server.RegisterAsync(more: """, "Status": "ready", "Meta": {"a": "1"}""");
         await _server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/client/metadata", "Status": {{status}}, "Count": 1}""");
 
-        var (code, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString());
+        var (code, seed, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--keep", "a");
 
         Assert.Equal(0, code);
         Assert.Contains("The metadata of 1 ready node is all static in the seed", summary, StringComparison.Ordinal);
@@ -132,7 +132,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         Assert.All(secrets, secret => Assert.DoesNotContain(secret, output, StringComparison.Ordinal));
         Assert.DoesNotContain("hunter", output);
         Assert.Contains("\"PLAIN\": \"redacted\"", output);
-        Assert.Contains("\"owner\": \"team\"", output);
+        Assert.Contains("\"owner\": \"redacted\"", output);
         Assert.Contains("\"image\": \"nginx\"", output);
         Assert.Contains("values with 'redacted', because such values may be secret (--keep-values keeps them).", summary);
     }
@@ -174,7 +174,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
         Assert.DoesNotContain("\"over\"", output);
-        Assert.Contains("1 job (finished, or started by another job)", summary);
+        Assert.Contains("1 job (finished or stopped)", summary);
     }
 
     [Fact]
@@ -270,6 +270,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
     [InlineData("--form", "http://x", "--form: is not an option of nomadnodes export. Did you mean --from?")]
     [InlineData("http://x", null, "http://x: is not an option of nomadnodes export.")]
     [InlineData("--nodes-only=true", null, "--nodes-only: is a switch and has no value. Write --nodes-only.")]
+    [InlineData("--allocations=no", null, "--allocations: has a value that is not valid. Use true or false.")]
     [InlineData(null, null, "--from or NOMAD_ADDR is required.")]
     public async Task Export_Fails_IfItsArgumentsAreNotValid(string? first, string? second, string error)
     {

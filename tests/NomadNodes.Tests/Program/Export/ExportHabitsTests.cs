@@ -49,8 +49,8 @@ public sealed class ExportHabitsTests : ServerTest
 
         Assert.Equal(0, code);
         Assert.Contains(
-            "The token cannot read: job 'web' of the namespace 'half', jobs of the namespace 'default', node pool 'gpu'. "
-                + "It is not a management token",
+            "The token cannot read: allocations of the namespace 'default', allocations of the namespace 'half', "
+                + "job 'web' of the namespace 'half', jobs of the namespace 'default', node pool 'gpu'. It is not a management token",
             errors,
             StringComparison.Ordinal);
         Assert.DoesNotContain("token cannot", all.Errors, StringComparison.Ordinal);
@@ -77,7 +77,7 @@ public sealed class ExportHabitsTests : ServerTest
             """);
         var ports = await PortsAsync(source);
 
-        var (code, _, errors) = await ExportAsync([], "--from", source.App.Address.ToString(), "--output", file, "--allocations");
+        var (code, _, errors) = await ExportAsync([], "--from", source.App.Address.ToString(), "--output", file, "--keep", "owner");
         var copy = await TestServer.StartAsync(settings => Manual("europe")(settings) with { Seed = file });
 
         Assert.True(code == 0, errors);
@@ -120,7 +120,7 @@ public sealed class ExportHabitsTests : ServerTest
             }
             """);
 
-        var (_, _, errors) = await ExportAsync([], "--from", Address, "--token", Limited, "--allocations");
+        var (_, _, errors) = await ExportAsync([], "--from", Address, "--token", Limited);
 
         Assert.Contains("1 node pool, 1 node, 1 namespace, 0 allocations, 1 job.", errors, StringComparison.Ordinal);
         Assert.DoesNotContain("cannot read", errors, StringComparison.Ordinal);
@@ -133,7 +133,7 @@ public sealed class ExportHabitsTests : ServerTest
         var namespaces = JsonSerializer.Serialize("""[{"Name": "prod", "Quota": "small", "VaultConfiguration": null, "New\n": 1}]""");
         await Server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "/v1/namespaces", "Status": 200, "Text": {{namespaces}}}""");
 
-        var (_, seed, errors) = await ExportAsync([], "--from", Address, "--allocations");
+        var (_, seed, errors) = await ExportAsync([], "--from", Address);
 
         Assert.Contains(@"does not support them: Namespace.New\n, Namespace.Quota.", errors, StringComparison.Ordinal);
         Assert.False((await Server.SendOkAsync("PUT", "/_emulator/state", seed)).TryGetProperty("Warnings", out _));

@@ -32,11 +32,12 @@ public sealed class JobTextsTests
     {
         var job = JsonNode.Parse(RealJob)!.AsObject();
 
-        new SeedSecrets(keeps: false).RedactJob(job);
+        new SeedSecrets(keepsAll: false, []).RedactJob(job);
 
         var lost = StringsOf(JsonNode.Parse(RealJob)).Except(StringsOf(job)).Where(one => !one.Text.Contains(Secret));
         Assert.DoesNotContain(Secret, job.ToJsonString());
-        Assert.All(lost, one => Assert.Matches(@"\.(Config\.args|Config\.mount|MountFlags)\[|\.RelativeDest$", one.Path));
+        Assert.All(
+            lost, one => Assert.Matches(@"\.(Config\.args|Config\.mount|MountFlags)\[|\.RelativeDest$|\.Meta\.owner$|\.Policy\.", one.Path));
     }
 
     [Fact]
@@ -60,7 +61,7 @@ public sealed class JobTextsTests
     {
         JsonTypeInfoKind.Object => type.Properties.SelectMany(
             field => FieldsOf(type.Options.GetTypeInfo(field.PropertyType), rule.Of(field.Name), $"{path}.{field.Name}")),
-        JsonTypeInfoKind.Enumerable => FieldsOf(type.Options.GetTypeInfo(type.ElementType!), rule.OfElements, path),
+        JsonTypeInfoKind.Enumerable => FieldsOf(type.Options.GetTypeInfo(type.ElementType!), rule, path),
         JsonTypeInfoKind.Dictionary => FieldsOf(type.Options.GetTypeInfo(type.ElementType!), rule.Of("any"), path),
         _ when (Nullable.GetUnderlyingType(type.Type) ?? type.Type).IsPrimitive => [],
         _ => [(path, rule)],

@@ -22,7 +22,7 @@ public sealed class RandomCopyTests
         await cluster.BuildAsync();
         var change = cluster.ChooseChange();
 
-        var (document, summary) = await Copies.ExportAsync(original, "--allocations");
+        var (document, summary) = await Copies.ExportAsync(original);
         await Copies.LoadAsync(copy, document);
 
         var (expected, actual) = (await PlayAsync(original, change, summary), await PlayAsync(copy, change, summary));

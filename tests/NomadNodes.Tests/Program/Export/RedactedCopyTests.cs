@@ -10,7 +10,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
 {
     private const string Cluster = """
         {"NodePools": [{"Name": "gpu", "Meta": {"api_token": "hush", "owner": "ml"}}],
-         "Namespaces": [{"Name": "shop", "Description": "See https://me:hush@nomad.example", "Meta": {"password": "hush"}}],
+         "Namespaces": [{"Name": "shop", "Description": "See https://nomad.example", "Meta": {"password": "hush"}}],
          "Fill": true,
          "Nodes": [
            {"Name": "a", "Status": "ready", "Meta": {"rack": "r1", "zone_key": "east", "db_password": "hush", "proxy": "http://me:hush@a"}},
@@ -45,15 +45,45 @@ public sealed class RedactedCopyTests : IAsyncLifetime
     public Task DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
-    public async Task Metadata_LosesTheCredentials_ThatNoJobOfTheSeedRefersTo()
+    public async Task Metadata_LosesTheValues_ThatNoJobOfTheSeedRefersTo()
     {
-        var (seed, _) = await ExportAsync(_server);
+        var (seed, summary) = await ExportAsync(_server);
 
         Assert.DoesNotContain("hush", seed);
-        Assert.Equal(
-            ("r1", "east", "redacted", "http://me:redacted@a"),
-            (MetaOfA(seed, "rack"), MetaOfA(seed, "zone_key"), MetaOfA(seed, "db_password"), MetaOfA(seed, "proxy")));
+        Assert.Equal(("redacted", "east"), (MetaOfA(seed, "rack"), MetaOfA(seed, "zone_key")));
+        Assert.Contains("See https://nomad.example", seed);
+        Assert.Contains(
+            "--keep KEY[,KEY…] keeps the values of these redacted keys: "
+                + "api_token, db, db_password, ipmi_pass, owner, password, proxy, rack.",
+            summary);
+    }
+
+    [Theory]
+    [InlineData("--keep", "rack, owner")]
+    [InlineData("--keep=rack", "--keep=owner")]
+    public async Task Keep_NamesTheKeysThatStay(string first, string second)
+    {
+        var (seed, summary) = await ExportAsync(_server, first, second);
+
+        Assert.DoesNotContain("hush", seed);
+        Assert.Equal("r1", MetaOfA(seed, "rack"));
         Assert.Contains("\"owner\": \"ml\"", seed);
+        Assert.Contains("ipmi_pass, password, proxy.", summary);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("--allocations", true)]
+    [InlineData("--allocations --keep-values", true)]
+    [InlineData("--allocations false", false)]
+    [InlineData("-allocations=false", false)]
+    [InlineData("--allocations --nodes-only", false)]
+    public async Task Allocations_AreIncluded_OrTheSummaryWarnsOfRehearsals(string options, bool areIncluded)
+    {
+        var (seed, summary) = await ExportAsync(_server, options.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+
+        Assert.Equal(areIncluded, JsonElement.Parse(seed).TryGetProperty("Allocs", out _));
+        Assert.Equal(!areIncluded, summary.Contains("a rehearsal of this copy proves nothing", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -72,7 +102,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
     [Fact]
     public async Task Allocations_RepeatNoSecretOfTheirJob()
     {
-        var (seed, _) = await ExportAsync(_server, "--allocations");
+        var (seed, _) = await ExportAsync(_server);
 
         Assert.Contains("hush", (await _server.SendOkAsync("GET", "/v1/allocations?resources=true")).GetRawText());
         Assert.Equal(2, JsonElement.Parse(seed).GetProperty("Allocs").GetArrayLength());
@@ -96,7 +126,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
     {
         var original = await RehearseAsync(node);
 
-        await LoadAsync(_server, (await ExportAsync(_server, "--allocations")).Seed);
+        await LoadAsync(_server, (await ExportAsync(_server)).Seed);
 
         Assert.Equal((passes, passes), (original, await RehearseAsync(node)));
         Assert.Equal(["'web' g: 2 running, 0 queued"], await CountsAsync(_server));
@@ -115,8 +145,8 @@ public sealed class RedactedCopyTests : IAsyncLifetime
                "Config": {"run_for": "20m", "kill_after": "3s", "exit_code": 1, "hostname": "hush"}}]}]}}
             """);
         await AdvanceAsync(_server, "1m");
-        var (whole, _) = await ExportAsync(_server, "--allocations", "--keep-values");
-        var (redacted, _) = await ExportAsync(_server, "--allocations");
+        var (whole, _) = await ExportAsync(_server, "--keep-values");
+        var (redacted, _) = await ExportAsync(_server);
 
         Assert.Contains("'report' g: 1 running, 0 queued", await CountsAsync(_server));
         Assert.Equal(await ReportOfAsync(whole), await ReportOfAsync(redacted));

@@ -26,7 +26,7 @@ public sealed class RemoteVersionTests
     {
         await using var server = await StartAsync(version, reported);
 
-        var (_, summary) = await Copies.ExportAsync(server);
+        var (_, summary) = await Copies.ExportAsync(server, "--nodes-only");
 
         Assert.EndsWith($" The cluster runs Nomad {reported}.{advice}", summary.TrimEnd(), StringComparison.Ordinal);
     }
@@ -38,7 +38,7 @@ public sealed class RemoteVersionTests
     {
         await using var server = await StartAsync("2.0-macos", reported);
 
-        var (_, summary) = await Copies.ExportAsync(server, "--allocations");
+        var (_, summary) = await Copies.ExportAsync(server);
 
         Assert.Contains($"{Start}{reported}-macos. Pass that to nomadnodes rehearse too.", summary, StringComparison.Ordinal);
         await using var copy = await ManualCluster.StartAsync($"{reported}-macos");
@@ -56,7 +56,7 @@ public sealed class RemoteVersionTests
         var fault = new { Path = "/v1/agent/members", Status = 200, Text = members };
         await server.SendOkAsync("PUT", "/_emulator/faults", JsonSerializer.Serialize(fault));
 
-        var (_, summary) = await Copies.ExportAsync(server);
+        var (_, summary) = await Copies.ExportAsync(server, "--nodes-only");
 
         Assert.EndsWith(end, summary.TrimEnd(), StringComparison.Ordinal);
     }
