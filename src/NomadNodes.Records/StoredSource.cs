@@ -21,7 +21,7 @@ internal static class StoredSource
 
         """;
 
-    // A member that the document does not have gets the default value of its type, as from the serializer.
+    // A member that the document does not have gets its type's default. The serializer keeps its initializer, so both must agree.
     public static string Of(string record, List<RecordProperty> members) => $$"""
 
                 private static class StoredForm

@@ -8,7 +8,7 @@ internal sealed partial record OperatorSchedulerConfiguration
 
     internal const string Spread = "spread";
 
-    public string SchedulerAlgorithm { get; init => field = value ?? ""; } = Binpack;
+    public string SchedulerAlgorithm { get; init => field = value ?? ""; } = "";
 
     public PreemptionConfig PreemptionConfig { get; init => field = value ?? new(); } = new();
 
@@ -27,6 +27,7 @@ internal sealed partial record OperatorSchedulerConfiguration
     /// <summary>Gets the initial configuration, which a leader writes at index 5.</summary>
     internal static OperatorSchedulerConfiguration Initial { get; } = new()
     {
+        SchedulerAlgorithm = Binpack,
         PreemptionConfig = new() { SystemSchedulerEnabled = true },
         CreateIndex = 5,
         ModifyIndex = 5,
