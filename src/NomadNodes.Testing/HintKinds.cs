@@ -29,4 +29,7 @@ public static class HintKinds
     /// <see cref="NomadServerOptions.MaxConnectionsPerClient"/>.
     /// </summary>
     public const string UnstatedSetting = "unstated-setting";
+
+    /// <summary>A request has got status 501, because NomadNodes lacks its feature. A <see cref="FaultRule"/> can respond to it.</summary>
+    public const string NotImplemented = "not-implemented";
 }

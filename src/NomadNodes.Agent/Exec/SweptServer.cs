@@ -35,7 +35,7 @@ internal sealed record SweptServer(ServerApp App, ServerOptions Options, Command
 
     public SweepView View(SweepPlan plan, MistakeRules rules)
     {
-        var mistakes = new WarningLists(Options.Warnings, Options.Hints, Options.NotImplemented);
+        var mistakes = new WarningLists(Options.Warnings, Options.Hints);
         var seen = Options.Sweep.View(plan.Failures, plan.Depth, App.Cluster.Get<RunStory>(), mistakes);
         return seen with { Mistakes = [.. seen.Mistakes.Where(mistake => !rules.Allowed.Contains(mistake.Kind))] };
     }

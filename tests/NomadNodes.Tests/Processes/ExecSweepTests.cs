@@ -172,19 +172,16 @@ public sealed class ExecSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
-    public async Task RequestThatIsNotImplemented_IsNamedOnce_AndChangesNoResult()
+    public async Task RequestThatIsNotImplemented_IsAHint()
     {
-        const string Name = "POST /v1/jobs/parse (jobs written in HCL)";
-        const string Script = "for try in 1 2; do curl -s --noproxy '*' \"$NOMAD_ADDR/v1/jobs/parse\" -d '{}'; done";
+        const string Script = "curl -s --noproxy '*' \"$NOMAD_ADDR/v1/jobs/parse\" -d '{}'";
 
-        string[][] modes = [["--strict-hints"], ["--strict-hints", "--sweep", "--failures=error,lag", .. Scaled]];
-        foreach (var flags in modes)
-        {
-            var (code, _, errors) = await ExecAsync(flags, Script);
+        var (code, _, errors) = await ExecAsync(["--strict-hints"], Script);
+        var allowed = await ExecAsync(["--strict-hints", "--allow=not-implemented", "--sweep", "--failures=error"], Script);
 
-            Assert.Equal(0, code);
-            Assert.Single(errors.Split('\n'), line => line.Contains(Name, StringComparison.Ordinal));
-        }
+        Assert.Equal((1, 0), (code, allowed.Code));
+        Assert.StartsWith("nomadnodes: hint: not-implemented: ", Assert.Single(errors.TrimEnd().Split('\n')), StringComparison.Ordinal);
+        Assert.DoesNotContain("not-implemented", allowed.Errors, StringComparison.Ordinal);
     }
 
     [ToolsFact("sh", "curl", "setsid")]

@@ -68,8 +68,7 @@ internal sealed class Explainer(
             [.. drains],
             [.. drained],
             warnings.Warnings.Read(),
-            warnings.Hints.Read(),
-            warnings.NotImplemented.Read());
+            warnings.Hints.Read());
         var text = ExplanationText.Of(explanation, mode.Value.Version, state.Index, pages.FindReadsWithoutHint(), IsOfClutter);
         return explanation with { Text = text };
 
@@ -95,7 +94,6 @@ internal sealed class Explainer(
 /// <param name="Drained">The drained nodes that are still ineligible, newest first.</param>
 /// <param name="Warnings">The mistakes of clients.</param>
 /// <param name="Hints">Their likely mistakes.</param>
-/// <param name="NotImplemented">The methods and routes that got status 501 where a real cluster has a response.</param>
 internal sealed record Explanation(
     string Text,
     DateTimeOffset Now,
@@ -110,8 +108,7 @@ internal sealed record Explanation(
     IReadOnlyList<DrainView> Drains,
     IReadOnlyList<LeftNode> Drained,
     IReadOnlyList<Warning> Warnings,
-    IReadOnlyList<Warning> Hints,
-    IReadOnlyList<string> NotImplemented);
+    IReadOnlyList<Warning> Hints);
 
 /// <summary>A job that does not run as it should.</summary>
 /// <param name="Namespace">The job's namespace.</param>

@@ -108,7 +108,6 @@ internal sealed class ServerSweep
         {
             Course = FailedClusters.ReadCourse(),
             Mistakes = [.. ViewOf(mistakes.Warnings, "warning"), .. ViewOf(mistakes.Hints, "hint")],
-            NotImplemented = mistakes.NotImplemented.Read(),
         };
     }
 

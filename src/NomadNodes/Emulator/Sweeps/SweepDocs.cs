@@ -30,7 +30,7 @@ internal static class SweepDocs
         [
             ControlDocs.Response(
                 "The state of the current sweep run.",
-                """{"Points": [{"Name": "WRITE /v1/node/:id/drain#1", "Runs": ["WRITE /v1/node/:id/drain#1:lost"]}], "Run": "WRITE /v1/node/:id/drain#1:lost", "Injections": [{"Cluster": "", "Time": "2026-01-01T00:00:30+00:00", "Request": "PUT /v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Effect": "the write took effect, and the connection closed"}], "Clocks": ["manual"], "Steps": 12, "Story": "", "Course": {"Seconds": 10.5, "NeedsClock": false, "Requests": 0, "Waiting": 0, "Held": 0}, "Rounds": 1, "Mistakes": [{"Level": "warning", "Kind": "short-deadline", "Key": 1, "Text": "A drain has a deadline of 600ns."}], "NotImplemented": []}"""),
+                """{"Points": [{"Name": "WRITE /v1/node/:id/drain#1", "Runs": ["WRITE /v1/node/:id/drain#1:lost"]}], "Run": "WRITE /v1/node/:id/drain#1:lost", "Injections": [{"Cluster": "", "Time": "2026-01-01T00:00:30+00:00", "Request": "PUT /v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain", "Effect": "the write took effect, and the connection closed"}], "Clocks": ["manual"], "Steps": 12, "Story": "", "Course": {"Seconds": 10.5, "NeedsClock": false, "Requests": 0, "Waiting": 0, "Held": 0}, "Rounds": 1, "Mistakes": [{"Level": "warning", "Kind": "short-deadline", "Key": 1, "Text": "A drain has a deadline of 600ns."}]}"""),
             ControlDocs.Invalid("depth: '0' is not a whole number between 1 and 100."),
             ControlDocs.Rejected,
         ],

@@ -1,7 +1,4 @@
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
-using NomadNodes.Emulator.Requests;
-using NomadNodes.Http;
 using NomadNodes.Model;
 using NomadNodes.Settings;
 using NomadNodes.State;
@@ -11,18 +8,13 @@ namespace NomadNodes.Emulator.Warnings;
 /// <summary>The warnings and hints of a cluster, for the time that its history covers. This type is thread-safe.</summary>
 /// <param name="ofServer">Also receives each of them. It is never cleared.</param>
 internal sealed partial class ClusterWarnings(
-    WarningLists ofServer, ClusterName cluster, [ClusterTime] TimeProvider clock, ILogger<ClusterWarnings> log)
-    : IStatefulService, INotImplementedObserver
+    WarningLists ofServer, ClusterName cluster, [ClusterTime] TimeProvider clock, ILogger<ClusterWarnings> log) : IStatefulService
 {
-    private const int LongestMethod = 20;
-
     private volatile WarningLists _lists = WarningLists.Create();
 
     public WarningList Warnings => _lists.Warnings;
 
     public WarningList Hints => _lists.Hints;
-
-    public NotImplementedRequests NotImplemented => _lists.NotImplemented;
 
     public void Clear() => _lists = WarningLists.Create();
 
@@ -66,18 +58,6 @@ internal sealed partial class ClusterWarnings(
         _lists.Hints.Add(hint, warning);
         ofServer.Hints.Add(hint, WithCluster(warning));
         return hint;
-    }
-
-    /// <summary>The request is no mistake of the client, so it is neither a warning nor a hint.</summary>
-    public void OnNotImplemented(HttpContext context, string feature)
-    {
-        if (ClassifiedRequest.Of(context) is { IsOfClient: true, Route: var route })
-        {
-            var method = context.Request.Method;
-            var name = PrintableText.Escape($"{method[..Math.Min(method.Length, LongestMethod)]} {route} ({feature})");
-            _lists.NotImplemented.Add(name);
-            ofServer.NotImplemented.Add(name);
-        }
     }
 
     public object? SaveFor(ReplacementKind kind) => kind is ReplacementKind.Restart ? _lists : null;

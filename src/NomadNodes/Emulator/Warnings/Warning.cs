@@ -47,7 +47,11 @@ internal static class HintKind
     public const string PurgedWhileAlive = "purged-while-alive";
     public const string EndedWhileStopping = "ended-while-stopping";
     public const string UnstatedSetting = "unstated-setting";
+    public const string NotImplemented = "not-implemented";
 
     public static IReadOnlyList<string> All { get; } =
-        [AbandonedQuery, UnreadPage, StaleOwnWrite, LeftIneligible, DeadlineMoved, PurgedWhileAlive, EndedWhileStopping, UnstatedSetting];
+    [
+        AbandonedQuery, UnreadPage, StaleOwnWrite, LeftIneligible, DeadlineMoved, PurgedWhileAlive, EndedWhileStopping, UnstatedSetting,
+        NotImplemented,
+    ];
 }

@@ -62,10 +62,8 @@ internal static class WarningControlEndpoints
 /// <param name="Dropped">The number of mistakes that are not listed, because their kind already has ten warnings.</param>
 /// <param name="Hints">The likely mistakes, oldest first.</param>
 /// <param name="DroppedHints">The same as Dropped, for the hints.</param>
-/// <param name="NotImplemented">The methods and routes that got status 501 where a real cluster has a response. They fail no check.</param>
-internal sealed record WarningsView(
-    IReadOnlyList<Warning> Warnings, long Dropped, IReadOnlyList<Warning> Hints, long DroppedHints, IReadOnlyList<string> NotImplemented)
+internal sealed record WarningsView(IReadOnlyList<Warning> Warnings, long Dropped, IReadOnlyList<Warning> Hints, long DroppedHints)
 {
     public static WarningsView Of(ClusterWarnings cluster) =>
-        new(cluster.Warnings.Read(), cluster.Warnings.Dropped, cluster.Hints.Read(), cluster.Hints.Dropped, cluster.NotImplemented.Read());
+        new(cluster.Warnings.Read(), cluster.Warnings.Dropped, cluster.Hints.Read(), cluster.Hints.Dropped);
 }

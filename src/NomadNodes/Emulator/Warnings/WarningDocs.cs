@@ -7,7 +7,7 @@ namespace NomadNodes.Emulator.Warnings;
 internal static class WarningDocs
 {
     private static readonly Example Warnings = new(
-        """{"Warnings": [{"Kind": "ignored-parameter", "Count": 3, "Text": "Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=5. Did you mean per_page?", "Request": "GET /v1/nodes?per-page=5", "Time": "2026-01-01T00:00:00+00:00"}], "Dropped": 0, "Hints": [], "DroppedHints": 0, "NotImplemented": ["POST /v1/jobs/parse (jobs written in HCL)"]}""",
+        """{"Warnings": [{"Kind": "ignored-parameter", "Count": 3, "Text": "Nomad ignores the parameter 'per-page'. First request: GET /v1/nodes?per-page=5. Did you mean per_page?", "Request": "GET /v1/nodes?per-page=5", "Time": "2026-01-01T00:00:00+00:00"}], "Dropped": 0, "Hints": [], "DroppedHints": 0}""",
         typeof(WarningsView));
 
     public static readonly EndpointDoc Read = ControlDocs.Call(
@@ -21,8 +21,7 @@ internal static class WarningDocs
         Details = """
             The response covers the same time as the history. `Count` is the number of requests or nodes that have shown the mistake, and
             `Request` and `Time` describe the first of them. Each kind has at most ten warnings, one for each path or name. `Dropped` counts
-            the further mistakes. `Hints` and `DroppedHints` have the same form and limits. `NotImplemented` lists the
-            [requests that NomadNodes does not implement](warnings.md#requests-that-are-not-implemented).
+            the further mistakes. `Hints` and `DroppedHints` have the same form and limits.
 
             The server ignores the calls of the .NET handles and of the dashboard, and requests with the header `X-Emulator-Unseen`.
             Exception: if `Journal:Capacity` is 0, their drains and purges count.

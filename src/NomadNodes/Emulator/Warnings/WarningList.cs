@@ -111,10 +111,10 @@ internal sealed class WarningList
     }
 }
 
-/// <summary>The warnings and the hints of a cluster or of a server, and the requests for which it lacks a feature.</summary>
-internal sealed record WarningLists(WarningList Warnings, WarningList Hints, NotImplementedRequests NotImplemented)
+/// <summary>The warnings and the hints of a cluster or of a server.</summary>
+internal sealed record WarningLists(WarningList Warnings, WarningList Hints)
 {
-    public static WarningLists Create() => new(new WarningList(), new WarningList(), new NotImplementedRequests());
+    public static WarningLists Create() => new(new WarningList(), new WarningList());
 
     public WarningList Of(string kind) => HintKind.All.Contains(kind) ? Hints : Warnings;
 }

@@ -32,7 +32,7 @@ internal static class ClusterSetup
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
         .AddSingleton(server.Sweep)
-        .AddSingleton(new WarningLists(server.Warnings, server.Hints, server.NotImplemented))
+        .AddSingleton(new WarningLists(server.Warnings, server.Hints))
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()
@@ -122,7 +122,7 @@ internal static class ClusterSetup
         {
             Applied = cluster.Get<Disturbances>().NoteApplied,
         })
-        .AddScoped<INotImplementedObserver>(static cluster => cluster.Get<ClusterWarnings>())
+        .AddScoped<INotImplementedObserver, NotImplementedHints>()
         .AddScoped(static cluster => new UrlSecrets(cluster.Get<Callers>().IsSecret));
 
     private static ServerSettings Settings(this IServiceProvider cluster) => cluster.Get<ServerSettings>();

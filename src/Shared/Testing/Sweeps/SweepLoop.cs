@@ -199,7 +199,7 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
             var others = clean.Seen.Mistakes.Where(mistake => !text.Contains(mistake.Text, StringComparison.Ordinal));
             var mistakes = others.Select(one => $"{one.Level}: {one.Kind}: {one.Text}");
             return "The clean run has failed, without an injected failure. A sweep needs a test that passes.\n"
-                + SweepReport.Indent(string.Join('\n', [text, .. mistakes, .. NotImplementedText.LinesOf(clean.Seen.NotImplemented)]));
+                + SweepReport.Indent(string.Join('\n', [text, .. mistakes]));
         }
 
         if (clean.Seen.Points.Count == 0)

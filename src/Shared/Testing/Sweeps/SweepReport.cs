@@ -190,7 +190,6 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         .. Caveats(),
         .. Excuses(),
         .. Mistakes(),
-        .. NotImplemented(),
     ];
 
     private string Finding(string point, List<JudgedRun> runs)
@@ -222,12 +221,6 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
             + "result depends on when it ends. Check that no bug has caused these failures:";
         var lines = Results.SelectMany(run => run.Outcome.ExcusedErrors.Select(error => Indent($"{run.Name}: {FirstLine(error)}")));
         return lines.Distinct().ToList() is [_, ..] excused ? [Lines([Title, .. excused])] : [];
-    }
-
-    private string[] NotImplemented()
-    {
-        var requests = (Clean?.NotImplemented ?? []).Concat(Results.SelectMany(run => run.Outcome.Seen.NotImplemented));
-        return NotImplementedText.LinesOf(requests) is [_, ..] lines ? [Lines(lines)] : [];
     }
 
     private IEnumerable<string> Mistakes()

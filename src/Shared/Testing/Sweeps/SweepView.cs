@@ -24,9 +24,6 @@ internal sealed record SweepView(
     /// <summary>The warnings and hints of all clusters since the start of the server.</summary>
     public IReadOnlyList<SweepMistake> Mistakes { get; init; } = [];
 
-    /// <summary>The methods and routes that got status 501 in the same time, where a real cluster has a response.</summary>
-    public IReadOnlyList<string> NotImplemented { get; init; } = [];
-
     /// <summary>Gets whether the test has said of each cluster with a point that its service has no timers in real time.</summary>
     internal bool AllTimersFollowClock { get; init; }
 

@@ -1,34 +1,45 @@
-using System.Text.Json;
+using System.Net;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
-/// <summary>A request that gets a 501 which no real cluster sends is named, and fails no check.</summary>
-public sealed class NotImplementedTests : ServerTest
+/// <summary>A request that gets a 501 which no real cluster sends causes a hint.</summary>
+public sealed class NotImplementedTests : WarningTest
 {
     [Theory]
-    [InlineData("POST", "/v1/jobs/parse", "POST /v1/jobs/parse (jobs written in HCL)")]
-    [InlineData("PUT", "/v1/var/secret/path?lock-acquire", "PUT /v1/var/:id (locks)")]
-    [InlineData("PUT", "/v1/client/allocation/1/restart", "PUT /v1/client/allocation/:id/restart (restarting tasks)")]
-    [InlineData("GET", "/v1/event/stream?topic=Variable", "GET /v1/event/stream (events of variables)")]
-    [InlineData("GET", "/v1/quotas", "GET /v1/quotas (endpoints of Nomad Enterprise)")]
-    public async Task Request_IsNamedOnce_UntilAReset(string method, string path, string name)
+    [InlineData("POST", "/v1/jobs/parse", "jobs written in HCL")]
+    [InlineData("PUT", "/v1/var/leader?lock-acquire", "locks")]
+    [InlineData("PUT", "/v1/client/allocation/1/restart", "restarting tasks")]
+    [InlineData("GET", "/v1/event/stream?topic=Variable", "events of variables")]
+    [InlineData("GET", "/v1/quotas", "endpoints of Nomad Enterprise")]
+    public async Task Request_FailsTheCheck_UnlessItIsAllowed_UntilAReset(string method, string path, string feature)
     {
         await Server.SendAsync(method, path, method == "GET" ? null : "{}");
         await Server.SendAsync(method, path, method == "GET" ? null : "{}");
 
-        Assert.Equal([name], NamesIn(await Server.SendOkAsync("GET", "/_emulator/warnings/check?hints=true")));
-        var explanation = await Server.SendOkAsync("GET", "/_emulator/explanation");
-        Assert.Equal([name], NamesIn(explanation));
-        Assert.Contains($"can supply the response:\n  {name}\n", explanation.GetProperty("Text").GetString(), StringComparison.Ordinal);
+        var hint = Assert.Single(await HintsAsync());
+        Assert.Equal(("not-implemented", 2, $"{method} {path}"), (hint.Kind, hint.Count, hint.Request));
+        Assert.StartsWith($"NomadNodes does not implement {feature}, ", hint.Text, StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.ExpectationFailed, (await Server.SendAsync("GET", "/_emulator/warnings/check")).Status);
+        await Server.SendOkAsync("GET", "/_emulator/warnings/check?allow=not-implemented");
 
         await Server.SendOkAsync("POST", "/_emulator/reset");
-        Assert.Empty(NamesIn(await Server.SendOkAsync("GET", "/_emulator/warnings")));
+        Assert.Empty(await HintsAsync());
     }
 
     [Fact]
-    public async Task StatusThatARealClusterSends_AnInjectedOne_AndAHiddenRequest_AreNotNamed()
+    public async Task SuppliedResponse_CausesNoHint()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/client/*/restart", "Status": 200, "Text": "{}"}""");
+
+        await Server.SendOkAsync("PUT", "/v1/client/allocation/1/restart", "{}");
+
+        Assert.Empty(await HintsAsync());
+    }
+
+    [Fact]
+    public async Task StatusThatARealClusterSends_AnInjectedOne_AndAHiddenRequest_CauseNoHint()
     {
         await using var server = await TestServer.StartAsync(settings => settings with { Edition = Edition.Community });
         await server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/nodes", "Status": 501}""");
@@ -41,9 +52,6 @@ public sealed class NotImplementedTests : ServerTest
         server.Client.DefaultRequestHeaders.Add("X-Emulator-Unseen", "1");
         await server.SendAsync("POST", "/v1/jobs/parse", "{}");
 
-        Assert.Empty(NamesIn(await server.SendOkAsync("GET", "/_emulator/warnings")));
+        Assert.Empty(await HintsOfAsync(server));
     }
-
-    private static string[] NamesIn(JsonElement response) =>
-        [.. response.GetProperty("NotImplemented").EnumerateArray().Select(name => name.GetString()!)];
 }
