@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.State;
 using NomadNodes.Tests.Emulator;
 using NomadNodes.Tests.Support;
@@ -54,6 +55,27 @@ public sealed class ClientLimitTests : IAsyncLifetime
         Assert.Equal(429, RawHttp.Exchange(_server.Port, "GET /v1/nodes").Status);
         await _server.AdvanceAsync(400);
         await Timeouts.WaitUntilAsync(() => RawHttp.Exchange(_server.Port, "GET /v1/nodes").Status == 200);
+    }
+
+    [Fact]
+    public async Task BlockingQuery_ThatItsClientHasClosed_HasEndedForTheJournal_AndCausesItsHint()
+    {
+        await using var server = await TroubledServer.StartAsync(
+            change: settings => settings with { Http = settings.Http with { MaxConnectionsPerClient = 100 } });
+        var open = server.Control.Cluster.Get<OpenRequests>();
+        for (var i = 0; i < 3; i++)
+        {
+            (await server.WatchRawAsync()).Dispose();
+            await Timeouts.WaitUntilAsync(() => open.Begun == open.Ended);
+        }
+
+        var hint = Assert.Single(await WarningTest.HintsOfAsync(server.Control));
+        Assert.Contains("on purpose, add abandoned-query to the allow", hint.Text, StringComparison.Ordinal);
+        Assert.Equal(3, server.Control.Cluster.Get<BlockedReaders>().Count);
+        Assert.Empty(await server.JournalAsync("?pending=true"));
+        var interrupt = await server.Control.SendOkAsync("POST", "/_emulator/requests/interrupt");
+        Assert.Equal(0, interrupt.GetProperty("Interrupted").GetInt32());
+        Assert.DoesNotContain(await server.JournalAsync(""), entry => $"{entry}".Contains("interrupted", StringComparison.Ordinal));
     }
 
     private async Task<string> ExchangeAsync(string request)

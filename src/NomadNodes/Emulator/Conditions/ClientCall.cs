@@ -63,6 +63,9 @@ internal sealed class ClientCall(
     // Nomad: the query then still counts against the limit of connections.
     public override bool OutlivesClient => outlivesClient;
 
+    /// <summary>Gets whether the client has left. The request has then ended for the journal, even if the server still waits.</summary>
+    public bool IsAbandoned => context.RequestAborted.IsCancellationRequested;
+
     private bool IsLeaderHidden => fault?.Rule is { NoLeader: true, AfterWrite: false };
 
     private LeaderContact Contact =>
@@ -159,7 +162,7 @@ internal sealed class ClientCall(
     /// <summary>Closes the connection of an open watch without a response.</summary>
     public void Close(string? reason)
     {
-        Entry?.Condition = reason;
+        Entry?.Condition = IsAbandoned ? Entry.Condition : reason;
         Entry?.RecordNoResponse();
         IsClosed = true;
         context.Abort();
@@ -171,7 +174,7 @@ internal sealed class ClientCall(
     {
         if (request.Responder is Responder.Leader && !_isDelayed && !context.Response.HasStarted)
         {
-            Entry?.Condition = reason;
+            Entry?.Condition = IsAbandoned ? Entry.Condition : reason;
             EndWait(ConditionErrors.LeaderEnded);
         }
     }

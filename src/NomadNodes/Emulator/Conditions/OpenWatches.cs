@@ -28,7 +28,7 @@ internal sealed class OpenWatches
         }
     }
 
-    /// <summary>Closes connections without a response. Returns their number.</summary>
+    /// <summary>Closes connections without a response. Returns the number of those that still had a client.</summary>
     /// <param name="matches">Selects a request by its entry in the journal, which is null if the journal is off.</param>
     /// <param name="reason">The condition that the journal shows.</param>
     public int Close(Func<JournalEntry?, bool> matches, string reason) => CloseCalls(call => matches(call.Entry), reason);
@@ -56,8 +56,9 @@ internal sealed class OpenWatches
         {
             ClientCall[] selected = [.. _calls.Where(call => call.IsWaiting && matches(call))];
             _calls.ExceptWith(selected);
+            var open = selected.Count(call => !call.IsAbandoned);
             Array.ForEach(selected, call => call.Close(reason));
-            return selected.Length;
+            return open;
         }
     }
 }

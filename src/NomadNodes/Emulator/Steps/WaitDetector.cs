@@ -126,7 +126,7 @@ internal sealed class WaitDetector(
     /// <param name="ended">The number of requests that had ended by then.</param>
     private ServiceState Look(long begun, long ended, StepRequest step)
     {
-        var abandoned = held.CountAbandoned() + readers.CountAbandoned();
+        var abandoned = held.CountAbandoned();
         var streams = requests.MeasureStreams();
         // A stream that has begun since the measurement counts as a request in progress.
         var waiting = CountWaiting() with { Streams = streams.Length };

@@ -159,7 +159,10 @@ internal sealed class TrafficMiddleware(
 
         try
         {
-            await response;
+            // A closed query keeps its place in the limit of connections, but its observers see its end when its client leaves.
+            var outlivesClient = exchange is { Call.OutlivesClient: true, Request: { IsWatch: true, IsStream: false } };
+            var left = outlivesClient ? context.RequestAborted : CancellationToken.None;
+            await response.WaitAsync(left).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
         {
@@ -170,6 +173,8 @@ internal sealed class TrafficMiddleware(
 
             End(exchange, context.RequestAborted.IsCancellationRequested);
         }
+
+        await response;
     }
 
     private void End(Exchange exchange, bool isLost)

@@ -78,8 +78,7 @@ internal static class WarningDocs
 
             * `abandoned-query`: Your service closes three blocking queries with the same index, one after another, and all three started
               within 1.8 times their `wait`. The count starts again if the cluster changes during a query, if a fault rule applies, or if
-              your service sends the same read without an index. If the connections of a client are limited, a closed query continues on the
-              server, and causes no hint.
+              your service sends the same read without an index.
             * `unread-page`: Three reads get the same next token, and no client has sent a `next_token` to this path. Reads with
               `per_page=1`, `reverse=true` or a `prefix` do not count. The server withdraws the hint when a client sends a `next_token`, or
               when the list fits on one page.

@@ -78,11 +78,8 @@ internal sealed class BlockedReaders(WatchRegistry watches)
         }
     }
 
-    /// <summary>Counts the readers with a target that have seen every change and wait for the next one.</summary>
-    public int CountResting() => Waiters().Count(static waiter => waiter is { IsResting: true, Target: not null });
-
-    /// <summary>Counts those of <see cref="CountResting"/> whose clients have left.</summary>
-    public int CountAbandoned() => Waiters().Count(static waiter => waiter is { IsResting: true, Target: not null, IsAbandoned: true });
+    /// <summary>Counts the readers with a target and a client that have seen every change and wait for the next one.</summary>
+    public int CountResting() => Waiters().Count(static waiter => waiter is { IsResting: true, Target: not null, IsAbandoned: false });
 
     /// <summary>Returns a task that completes when the next reader begins to wait.</summary>
     public Task NextRested()

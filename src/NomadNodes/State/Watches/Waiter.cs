@@ -23,8 +23,10 @@ internal sealed class Waiter : IValueTaskSource<WaitOutcome>
     /// <summary>Gets or sets the target of the reader's request, or null.</summary>
     internal string? Target { get; set; }
 
-    /// <summary>Gets or sets whether the reader's client has left.</summary>
-    internal bool IsAbandoned { get; set; }
+    /// <summary>Gets or sets a token that is cancelled when the client has left, if the reader then goes on waiting.</summary>
+    internal CancellationToken ClientLeft { get; set; }
+
+    internal bool IsAbandoned => ClientLeft.IsCancellationRequested;
 
     /// <summary>Gets or sets whether a condition keeps a change from the reader.</summary>
     internal bool IsBehind { get; set; }

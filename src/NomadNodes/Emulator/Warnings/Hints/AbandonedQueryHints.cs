@@ -116,7 +116,8 @@ internal sealed class AbandonedQueryHints(ClusterWarnings warnings, StateStore s
             $"A blocking query was closed {Limit} times in a row, long before its wait of {DurationText.Of(seen.wait)}, "
                 + "while nothing changed.",
             seen.first,
-            "Give blocking queries a timeout above wait + wait/16, or send a shorter wait. Polly's standard handler allows 10 s."),
+            "Give blocking queries a timeout above wait + wait/16, or send a shorter wait. "
+                + $"If the service closes them on purpose, add {HintKind.AbandonedQuery} to the allow of your check, fixture or exec."),
         Limit);
 
     private void Forget(int key)

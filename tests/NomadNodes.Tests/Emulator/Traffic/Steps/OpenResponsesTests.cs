@@ -46,7 +46,7 @@ public sealed class OpenResponsesTests
         var readers = server.Control.Cluster.Get<BlockedReaders>();
 
         (await server.WatchRawAsync()).Dispose();
-        await Timeouts.WaitUntilAsync(() => readers.CountAbandoned() == 1);
+        await Timeouts.WaitUntilAsync(() => readers.CountResting() == 0);
 
         Assert.Equal((1, 0), (readers.Count, (await ReadOpenAsync(server)).GetProperty("Count").GetInt32()));
     }
