@@ -15,7 +15,7 @@ internal sealed partial class PathPattern(string pattern)
     private readonly string _glob = Placeholder().Replace(pattern, $"{Segment}");
     private readonly string? _route = Placeholder().IsMatch(pattern) ? Placeholder().Replace(pattern, ":id") : null;
 
-    public bool HasPlaceholder => _route is not null;
+    public bool HasWildcard => Start.Length < _glob.Length;
 
     /// <summary>Gets the text before the first star or placeholder.</summary>
     private string Start => _glob.Split('*', Segment)[0];
@@ -35,12 +35,28 @@ internal sealed partial class PathPattern(string pattern)
         return start.Contains('%') || literal.StartsWith(start) || (literal.Length < _glob.Length && start.StartsWith(literal));
     }
 
-    /// <summary>Checks whether a path of a route can match. After a star, or within an ID that can have slashes, any text can.</summary>
-    public bool Fits(string route)
+    /// <summary>Checks whether a path of one of the routes can match.</summary>
+    public bool FitsAny(IReadOnlyCollection<string> routes)
     {
-        if (_glob.Contains('*') || route.Split('/') is [_, _, "job" or "var", ":id"])
+        // After the ID, a word must be one of the route, or /v1/node/*/drian would name a pool. After any other star, it can be an ID.
+        var beginsAtId = _glob[Start.Length..] is [_, '/', ..]
+            && routes.Any(route => route.StartsWith($"{Start}:id/", StringComparison.Ordinal));
+        return routes.Any(route => Fits(route, beginsAtId));
+    }
+
+    public override string ToString() => pattern;
+
+    private bool Fits(string route, bool beginsAtId)
+    {
+        // The IDs of jobs and variables can have slashes, so any text can follow.
+        if (route.Split('/') is [_, _, "job" or "var", ":id"] || (_glob.Contains('*') && !beginsAtId))
         {
             return new PathPattern(route).MayMatch(Start);
+        }
+
+        if (_glob.Contains('*'))
+        {
+            return MatchesText(route);
         }
 
         var (own, others) = (_glob.Split('/'), route.Split('/'));
@@ -50,8 +66,6 @@ internal sealed partial class PathPattern(string pattern)
 
         bool FitsAt(int at) => own[at] is [Segment] || own[at] == others[at] || (at < first && others[at] is [':', ..]);
     }
-
-    public override string ToString() => pattern;
 
     private bool MatchesText(ReadOnlySpan<char> path) => StarGlob.Matches(_glob, path, Segment);
 

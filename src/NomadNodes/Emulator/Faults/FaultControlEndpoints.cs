@@ -52,7 +52,7 @@ internal static class FaultControlEndpoints
 
     private static ApiError? FindUnmatchable(FaultsRequest request, SelectorCheck selectors) => request.Rules
         .Select(rule => selectors.OfRoute(nameof(rule.Route), rule.Route)
-            ?? selectors.OfPlaceholders(nameof(rule.Path), rule.ToSelector().Path)
+            ?? selectors.OfWildcards(nameof(rule.Path), rule.ToSelector().Path)
             ?? selectors.OfToken(nameof(rule.Token), rule.Token))
         .OfType<string>()
         .Select(text => new ApiError(400, text))

@@ -119,9 +119,9 @@ internal sealed class RequestsQuery
         }
 
         var pattern = new PathPattern(path);
-        Report(EmulatorPaths.Contains(path) && !AllowsEmulatorPaths
-            ? $"path: '{path}' is not a path of Nomad's API. Only requests to Nomad's API are recorded, such as /v1/nodes."
-            : _check.OfPlaceholders("path", pattern));
+        Report(!EmulatorPaths.Contains(path) ? _check.OfWildcards("path", pattern)
+            : AllowsEmulatorPaths ? null
+            : $"path: '{path}' is not a path of Nomad's API. Only requests to Nomad's API are recorded, such as /v1/nodes.");
         return pattern;
     }
 

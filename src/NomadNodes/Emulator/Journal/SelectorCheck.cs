@@ -38,8 +38,8 @@ internal sealed partial class SelectorCheck(RouteNames routes, UrlSecrets secret
         ? $"{place}: '{path}' is not a valid path. {flaw} Use a form such as /v1/node/:id/drain or /v1/node/*."
         : null;
 
-    /// <summary>A path without placeholders needs no route, because a test can look for the wrong paths of a client.</summary>
-    public string? OfPlaceholders(string place, PathPattern? path) => path is { HasPlaceholder: true } && !routes.HasRouteFor(path)
+    /// <summary>A path without stars and placeholders needs no route, because a test can look for the wrong paths of a client.</summary>
+    public string? OfWildcards(string place, PathPattern? path) => path is { HasWildcard: true } && !routes.HasRouteFor(path)
         ? routes.ErrorFor(place, path.ToString())
         : null;
 

@@ -33,14 +33,15 @@ internal sealed class RouteNames(Func<IEnumerable<Endpoint>> endpoints)
             return null;
         }
 
-        // With a placeholder, the name is a misspelled route, and otherwise a path.
-        var advice = !name.Contains("/:id/", StringComparison.Ordinal) && Of(name) is { Length: > 0 } route
+        // With a placeholder or a star, the name is a misspelled route, and otherwise a path.
+        var spelled = name.Replace("/*/", "/:id/", StringComparison.Ordinal);
+        var advice = !spelled.Contains("/:id/", StringComparison.Ordinal) && Of(name) is { Length: > 0 } route
             ? $" Did you mean {route}?"
-            : Suggestion.Sentence(name, _table.Value.Names);
+            : Suggestion.Sentence(spelled, _table.Value.Names);
         return $"{place}: '{name}' is not a route. Use the Route of a request in the journal, such as /v1/node/:id/drain.{advice}";
     }
 
-    public bool HasRouteFor(PathPattern path) => _table.Value.Names.Any(path.Fits);
+    public bool HasRouteFor(PathPattern path) => path.FitsAny(_table.Value.Names);
 
     private sealed class Table
     {

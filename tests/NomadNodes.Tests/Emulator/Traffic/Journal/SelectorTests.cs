@@ -54,6 +54,12 @@ public sealed class SelectorTests : JournalTest
     [InlineData("Path", "/v1/node/:id/drain#1:lost", "the number of a sweep's point")]
     [InlineData("Path", "/v1/nodes/:id/drain", "Did you mean /v1/node/:id/drain?")]
     [InlineData("Path", "/v1/node/:id/drian", "Did you mean /v1/node/:id/drain?")]
+    [InlineData("Path", "/v1/nodes/*/drain", "Did you mean /v1/node/:id/drain?")]
+    [InlineData("Path", "/v1/node/*/drian", "Did you mean /v1/node/:id/drain?")]
+    [InlineData("Path", "/v1/node/:id/drian*", "is not a route")]
+    [InlineData("Path", "/v1/node/*/drain/*", "is not a route")]
+    [InlineData("Path", "/v1/nodez*", "is not a route")]
+    [InlineData("Path", "/node/*", "is not a route")]
     [InlineData("Path", "/v1/node/<id>/drain", "It has an unknown kind of placeholder.")]
     [InlineData("Path", "/v1/node/.*/drain", "It has an unknown kind of placeholder.")]
     [InlineData("Path", "/_emulator/node/*/terminate", "is not a path of Nomad's API")]
@@ -62,6 +68,30 @@ public sealed class SelectorTests : JournalTest
     [InlineData("Method", "any", "Leave it out for all methods.")]
     [InlineData("Token", "deployer", "is not the accessor ID")]
     public Task WhatCannotMatch_IsRejected_WithTheCause(string name, string value, string cause) => AssertRejectedAsync(name, value, cause);
+
+    [Theory]
+    [InlineData("/v1/*")]
+    [InlineData("*/drain")]
+    [InlineData("/v1/*/web/scale")]
+    [InlineData("/v1/node*")]
+    [InlineData("/v1/node/*/dr*")]
+    [InlineData("/v1/node/*/nodes")]
+    [InlineData("/v1/node/f74*/drain")]
+    [InlineData("/v1/node/pool/gpu-*")]
+    [InlineData("/v1/job/*/dispatch-*")]
+    [InlineData("/v1/var/nomad/*/web")]
+    [InlineData("/v1/deployment/*/f7476465")]
+    [InlineData("/v1/client/allocation/*/restart")]
+    [InlineData("/v1/agent/keyring/*")]
+    [InlineData("/v1/volume/csi/*/detach")]
+    [InlineData("/v1/quota/*")]
+    public async Task PathWithAStar_IsAccepted_IfAnEndpointHasIt(string path)
+    {
+        await Server.SendOkAsync("GET", $"/_emulator/requests/check?path={path}&count=0");
+        var rules = await Server.SendOkAsync("PUT", "/_emulator/faults", $$"""{"Path": "{{path}}", "Status": 503}""");
+
+        Assert.Equal(path, rules.GetProperty("Faults")[0].GetProperty("Path").GetString());
+    }
 
     [Fact]
     public async Task Secret_InPlaceOfTheAccessorId_IsRejected()
