@@ -36,6 +36,16 @@ public sealed class OutputEncodingTests : IDisposable
         Assert.Contains(Text, output, StringComparison.Ordinal);
     }
 
+    [ToolsFact("sh")]
+    public async Task Sweep_ReadsItsCommandAsUtf8()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_directory.Path, "test.sh"), $"echo out {Text}; echo error {Text} >&2; exit 1");
+
+        var (_, _, errors) = await AgentProcess.RunAsync(_directory, "exec", "--sweep", "--", "sh", "test.sh");
+
+        Assert.All(["out", "error"], stream => Assert.Contains($"{stream} {Text}", errors, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Errors_AreUtf8()
     {
