@@ -37,9 +37,12 @@ public sealed class WarningsHandle
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
-    public Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
-        _link.CheckAsync(
+    public Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default)
+    {
+        _link.Sweep?.Warnings.Skip(_link);
+        return _link.CheckAsync(
             $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}&hints={hints}", cancellationToken);
+    }
 
     private sealed record WarningsResponse(IReadOnlyList<NomadWarning> Warnings, IReadOnlyList<NomadWarning> Hints);
 }

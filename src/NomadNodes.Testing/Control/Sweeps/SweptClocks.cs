@@ -36,6 +36,8 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
     /// <summary>Gets or sets whether the server drops the requests of clients, from a crash until the restart.</summary>
     public bool IsDroppingRequests { get; set; }
 
+    public SweptWarnings Warnings { get; } = new();
+
     public bool IsAdvancing => Volatile.Read(ref _begun) > EndedAdvances;
 
     /// <summary>Gets whether a call that takes steps has begun. It can end before its first step, if the service does.</summary>
