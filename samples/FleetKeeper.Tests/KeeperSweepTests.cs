@@ -13,7 +13,6 @@ public sealed class KeeperSweepTests
     {
         var result = await NomadSweep.RunAsync(UpgradeAsync, o =>
         {
-            o.RequireAll = true;
             if (!IsWhole)
             {
                 o.Failures = [SweepFailures.Lost, SweepFailures.CrashAfter];
@@ -28,7 +27,6 @@ public sealed class KeeperSweepTests
     [FullSuiteFact]
     public Task Upgrade_SurvivesARealTimeout() => NomadSweep.RunAsync(UpgradeAsync, o =>
     {
-        o.RequireAll = true;
         o.RealTime = true;
         o.Failures = [SweepFailures.Slow];
         o.Depth = 1;
@@ -49,7 +47,6 @@ public sealed class KeeperSweepTests
         await nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
-        await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
     [AttributeUsage(AttributeTargets.Method)]

@@ -9,6 +9,7 @@ public static class NomadSweep
 {
     /// <summary>Runs a sweep. Each run has a new server with a manual clock, and several runs are in progress at a time.</summary>
     /// <remarks>
+    /// A warning or a hint fails its run, unless the test calls <c>Warnings.ShouldBeEmptyAsync</c> for that cluster.
     /// Under NUnit, each run has a separate result. A failed assertion fails that run, even if its exception is caught. The test itself
     /// fails only if the sweep fails.
     /// </remarks>
@@ -32,7 +33,7 @@ public static class NomadSweep
                 ? $"NomadSweep.RunAsync(…, o => (o.Only, o.RealTime) = (\"{run}\", true))"
                 : $"NomadSweep.RunAsync(…, o => o.Only = \"{run}\")",
             HowToMoveTheClock: "Let the service work inside Clock.RunAsync, Clock.RunForAsync or Clock.RunUntilAsync.",
-            RequireAll: $"the option {nameof(options.RequireAll)}",
+            NotRequireAll: $"{nameof(options.RequireAll)} = false",
             RealTime: $"the option {nameof(options.RealTime)}",
             StreamFailures: $"{nameof(options.Failures)} = [\"default\", \"cut\", \"closed\"]",
             OneAtATime: $"{nameof(options.ParallelRuns)} = 1");

@@ -32,10 +32,10 @@ public sealed class SweepOptions
     public int ParallelRuns { get; set; } = Math.Min(8 * Environment.ProcessorCount, 32);
 
     /// <summary>
-    /// Gets or sets whether a run that was not reached or not tested fails the sweep. A failure that cannot apply to the request at its
-    /// point is excused, such as <see cref="SweepFailures.Slow"/> on a watch that gets no response.
+    /// Gets or sets whether a run that was not reached or not tested fails the sweep. The default is true. A failure that cannot apply to
+    /// the request at its point is excused, such as <see cref="SweepFailures.Slow"/> on a watch that gets no response.
     /// </summary>
-    public bool RequireAll { get; set; }
+    public bool RequireAll { get; set; } = true;
 
     /// <summary>
     /// Gets or sets whether failures take real time, up to two minutes in a run. This tests timeouts and retries that do not use

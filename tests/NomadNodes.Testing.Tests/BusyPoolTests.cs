@@ -143,7 +143,7 @@ public sealed class BusyPoolTests
     public Task Test_CanBeSwept()
     {
         var run = GuideTests.InSweep(RunOf("correct"), Test, """
-            (o.Only, o.RequireAll) = ("WRITE /v1/node/:id/drain#2:crash-after", true);
+            o.Only = "WRITE /v1/node/:id/drain#2:crash-after";
             """);
 
         return GuideTests.FollowAsync(run

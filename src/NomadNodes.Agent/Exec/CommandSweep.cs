@@ -42,7 +42,7 @@ internal sealed class CommandSweep(
         var terms = new SweepTerms(
             SweepFlags.HowToRepeat,
             TestRunner.HowToMoveTheClock,
-            SweepFlags.RequireAllName,
+            $"{SweepFlags.RequireAllName} false",
             $"{SweepFlags.RealTimeName}, which a test in Go's Bubble does not need",
             SweepFlags.StreamFailures,
             $"{SweepFlags.ParallelName} 1");

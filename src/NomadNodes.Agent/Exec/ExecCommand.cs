@@ -28,6 +28,7 @@ internal static class ExecCommand
 
         Use --script for a command without assertions. NomadNodes advances the clock while the command waits,
         and checks the cluster afterwards. Each warning and hint fails the run, unless --allow names its kind.
+        A script that sends no request also fails.
         """;
 
     // The environment can describe a permanent server, as that of the container image does. Only the command line overrides the values.

@@ -1,5 +1,4 @@
 using NomadNodes.Emulator.Warnings;
-using NomadNodes.Hosting;
 
 namespace NomadNodes.Cli.Exec;
 
@@ -8,14 +7,14 @@ namespace NomadNodes.Cli.Exec;
 internal sealed record MistakeRules(bool WarningsFail, bool HintsFail, IReadOnlyList<string> Allowed)
 {
     /// <summary>Prints the warnings and hints of a server.</summary>
-    public async Task PrintAsync(ServerOptions server, TextWriter output)
+    public async Task PrintAsync(WarningLists server, TextWriter output)
     {
         await PrintAsync(server.Warnings, "warning", output);
         await PrintAsync(server.Hints, "hint", output);
     }
 
     /// <summary>Gets the kinds of a server's warnings and hints that fail the run.</summary>
-    public List<string> FailingKinds(ServerOptions server)
+    public List<string> FailingKinds(WarningLists server)
     {
         Warning[] failing = [.. WarningsFail ? server.Warnings.Read() : [], .. HintsFail ? server.Hints.Read() : []];
         return [.. failing.Select(warning => warning.Kind).Except(Allowed)];

@@ -41,8 +41,11 @@ internal sealed class SweepFlags
         "--run-timeout",
         "DURATION",
         "Fail a sweep run after this much real time (default: 2m plus ten times the duration of the run without a failure)");
-    private readonly Option<bool> _requireAll = CommandLine.Switch(
-        RequireAllName, "Fail the sweep if the result of a run is \"not reached\" or \"not tested\"");
+    private readonly Option<bool> _requireAll = new(RequireAllName)
+    {
+        Description = "Fail the sweep if a run is \"not reached\" or \"not tested\". This is the default; --require-all false turns it off",
+        DefaultValueFactory = _ => true,
+    };
     private readonly Option<bool> _realTime = CommandLine.Switch(
         RealTimeName, "Let injected failures last in real time, to test timeouts and retries that do not use the cluster's clock");
 

@@ -1,6 +1,5 @@
 using NomadNodes.Emulator.Explanations;
 using NomadNodes.Emulator.Sweeps;
-using NomadNodes.Emulator.Warnings;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
 using NomadNodes.Settings;
@@ -35,8 +34,7 @@ internal sealed record SweptServer(ServerApp App, ServerOptions Options, Command
 
     public SweepView View(SweepPlan plan, MistakeRules rules)
     {
-        var mistakes = new WarningLists(Options.Warnings, Options.Hints);
-        var seen = Options.Sweep.View(plan.Failures, plan.Depth, App.Cluster.Get<RunStory>(), mistakes);
+        var seen = Options.Sweep.View(plan.Failures, plan.Depth, App.Cluster.Get<RunStory>(), Options.Mistakes);
         return seen with { Mistakes = [.. seen.Mistakes.Where(mistake => !rules.Allowed.Contains(mistake.Kind))] };
     }
 

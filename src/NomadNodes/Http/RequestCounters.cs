@@ -7,8 +7,8 @@ namespace NomadNodes.Http;
 /// <summary>Counts the requests of a cluster and the unknown paths. This type is thread-safe.</summary>
 /// <remarks>A reset keeps the counts, so that a suite can read them at its end.</remarks>
 /// <param name="secrets">Removes secrets from the paths.</param>
-/// <param name="observers">They learn of each request for a missing feature.</param>
-internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplementedObserver> observers)
+/// <param name="observer">Learns of each request for a missing feature.</param>
+internal sealed class RequestCounters(UrlSecrets secrets, INotImplementedObserver observer)
 {
     // The limit prevents clients from filling the memory with random paths.
     private const int MostPaths = 200;
@@ -46,10 +46,7 @@ internal sealed class RequestCounters(UrlSecrets secrets, IEnumerable<INotImplem
     public void CountNotImplemented(HttpContext context, string feature, string query = "")
     {
         CountUnknown(context, query);
-        foreach (var observer in observers)
-        {
-            observer.OnNotImplemented(context, feature);
-        }
+        observer.OnNotImplemented(context, feature);
     }
 
     public void CountUnknown(HttpContext context, string query = "")

@@ -29,7 +29,7 @@ public sealed class LateReactionTests
     [InlineData(16, 1, false)]
     [InlineData(1, 5, false)]
     [InlineData(5, 1, true)]
-    public async Task RetryThatTheRunDoesNotReach_IsNamedOnce_AndPassesWithRequireAll(int minutes, int ticks, bool runsForATime)
+    public async Task RetryThatTheRunDoesNotReach_IsNamedOnce_AndPasses(int minutes, int ticks, bool runsForATime)
     {
         var report = await PassAsync(new Backup(minutes * Minute) { Ticks = ticks, RunsForATime = runsForATime });
 
@@ -56,7 +56,7 @@ public sealed class LateReactionTests
     }
 
     private static async Task<string> PassAsync(Backup backup) =>
-        (await NomadSweep.RunAsync(backup.TestAsync, o => (o.Failures, o.RequireAll) = ([SweepFailures.Lost], true))).ToString();
+        (await NomadSweep.RunAsync(backup.TestAsync, o => o.Failures = [SweepFailures.Lost])).ToString();
 
     private sealed class Backup(TimeSpan pause)
     {

@@ -127,7 +127,7 @@ public sealed class NomadSweepTests
                 await ReadAsync(run);
                 await (run.Name is null ? ReadAsync(run) : Task.CompletedTask);
             },
-            o => (o.Failures, o.Depth) = ([SweepFailures.Error], 2));
+            o => (o.Failures, o.Depth, o.RequireAll) = ([SweepFailures.Error], 2, false));
 
         Assert.Equal([ReadError], result.Passed);
         Assert.Equal(["GET /v1/nodes#2:error"], result.NotReached);
@@ -171,7 +171,7 @@ public sealed class NomadSweepTests
                 await ReadAsync(run);
                 await run.Nomad.Clock.RunAsync(Task.CompletedTask);
             },
-            o => o.Failures = [SweepFailures.Error, SweepFailures.NoQuorum]);
+            o => (o.Failures, o.RequireAll) = ([SweepFailures.Error, SweepFailures.NoQuorum], false));
 
         Assert.Equal([ReadError], result.Passed);
         Assert.Equal(["GET /v1/nodes#1:no-quorum"], result.NotTested);
@@ -183,12 +183,13 @@ public sealed class NomadSweepTests
     {
         string[] failures = [SweepFailures.Error, SweepFailures.Lost];
 
-        var result = await NomadSweep.RunAsync(TestAsync, o => o.Failures = failures);
-        var required = await FailAsync(TestAsync, o => (o.Failures, o.RequireAll) = (failures, true));
+        var result = await NomadSweep.RunAsync(TestAsync, o => (o.Failures, o.RequireAll) = (failures, false));
+        var required = await FailAsync(TestAsync, o => o.Failures = failures);
         var alone = await FailAsync(TestAsync, o => o.Only = $"{Write}:lost");
 
         Assert.Equal([$"{Write}:lost"], result.NotTested);
         Assert.Contains("0 failed, 1 passed, 0 not reached, 1 not tested.", required.Message);
+        Assert.Contains("not reached or not tested, use RequireAll = false.", required.Message);
         Assert.Contains("0 failed, 0 passed, 0 not reached, 1 not tested.", alone.Message);
         Assert.Contains("even the clean run then fails: too late", alone.Message);
 

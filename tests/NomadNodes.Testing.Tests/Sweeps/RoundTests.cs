@@ -16,7 +16,7 @@ public sealed class RoundTests
     {
         var service = new Rounds(firstMinute * Minute, periodInMinutes * Minute);
 
-        var result = await NomadSweep.RunAsync(service.TestAsync, o => (o.Only, o.RequireAll) = ($"{Point}:{failure}", true));
+        var result = await NomadSweep.RunAsync(service.TestAsync, o => o.Only = $"{Point}:{failure}");
 
         Assert.Contains("the test's result depends on when it ends", result.ToString(), StringComparison.Ordinal);
         Assert.Matches($"{Point}:{failure}: .*Assert.Equal", result.ToString());

@@ -91,7 +91,6 @@ public sealed class ServiceTableTests
         ConcurrentQueue<string> lines = [];
         var error = await Record.ExceptionAsync(() => NomadSweep.RunAsync(service.TestAsync, o =>
         {
-            o.RequireAll = true;
             o.Progress = lines.Enqueue;
             configure?.Invoke(o);
         }));

@@ -45,7 +45,7 @@ public sealed class SweptFirstTestTests
         """;
 
     [Fact]
-    public Task CheckOfTheDrains_PassesACorrectService() => GuideTests.FollowAsync(SweepOf(CheckDrains, "o.RequireAll = true"));
+    public Task CheckOfTheDrains_PassesACorrectService() => GuideTests.FollowAsync(SweepOf(CheckDrains));
 
     [Fact]
     public Task CheckOfTheDrains_FindsAServiceThatGivesUp()
@@ -61,7 +61,7 @@ public sealed class SweptFirstTestTests
 
     /// <param name="check">The line that takes the place of the count of requests.</param>
     /// <param name="option">Sets an option of the sweep.</param>
-    private static GuideRun SweepOf(string check, string option)
+    private static GuideRun SweepOf(string check, string option = "")
     {
         var run = Guide.RunsOf("first-test.md")[^1];
         return GuideTests.InSweep(run, Test, $"{option};")

@@ -17,7 +17,7 @@ public sealed class SweptStreamTests
     public async Task RightService_PassesEachBreak()
     {
         var result = await NomadSweep.RunAsync(
-            run => MirrorAsync(run, bug: "", "a", "b"), o => (o.Failures, o.RequireAll) = (Breaks, true));
+            run => MirrorAsync(run, bug: "", "a", "b"), o => o.Failures = Breaks);
 
         Assert.Equal(Breaks.Select(failure => $"{Point}:{failure}"), result.Passed);
     }
@@ -34,10 +34,10 @@ public sealed class SweptStreamTests
     }
 
     [Fact]
-    public async Task StreamWithTooFewEvents_IsNotReached_AndFailsWithRequireAll()
+    public async Task StreamWithTooFewEvents_IsNotReached_AndFailsTheSweep()
     {
         var error = await FailAsync(
-            run => MirrorAsync(run, bug: "", "a"), o => (o.Failures, o.RequireAll) = ([SweepFailures.Cut, SweepFailures.Closed], true));
+            run => MirrorAsync(run, bug: "", "a"), o => o.Failures = [SweepFailures.Cut, SweepFailures.Closed]);
 
         Assert.Contains("0 failed, 1 passed, 1 not reached.", error.Message, StringComparison.Ordinal);
         Assert.Contains("cut needs two", error.Message, StringComparison.Ordinal);

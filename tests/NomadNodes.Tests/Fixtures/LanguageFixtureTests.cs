@@ -66,7 +66,7 @@ public abstract class LanguageFixtureTests : IDisposable
         var (_, output) = await RunAsync(environment);
 
         AssertFailures(output);
-        Assert.Matches("In the cluster test-?warning-[0-9a-f]{8}:", server.Cluster.Get<ServerOptions>().Warnings.Read()[0].Line);
+        Assert.Matches("In the cluster test-?warning-[0-9a-f]{8}:", server.Cluster.Get<ServerOptions>().Mistakes.Warnings.Read()[0].Line);
         Assert.DoesNotContain("test", (await server.SendAsync("GET", "/_emulator/clusters")).Text, StringComparison.Ordinal);
     }
 

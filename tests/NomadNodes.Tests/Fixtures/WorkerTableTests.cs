@@ -43,7 +43,7 @@ public sealed class WorkerTableTests
     private static async Task SweepAsync(AgentDirectory directory, Row row, string test)
     {
         string[] time = InRealTime.Contains(row) ? ["--real-time"] : [];
-        string[] options = ["--sweep", "--require-all", .. time, "--failures", row.Swept, "--Seed", "empty"];
+        string[] options = ["--sweep", .. time, "--failures", row.Swept, "--Seed", "empty"];
 
         var (code, output) = await RunAsync(directory, [.. directory.Program, "exec", .. options, "--", "env", $"STYLE={row.Style}", test]);
 

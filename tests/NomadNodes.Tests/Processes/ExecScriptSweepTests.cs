@@ -13,7 +13,7 @@ public sealed class ExecScriptSweepTests : IDisposable
     public async Task ScriptThatStopsAtAnError_Passes_AfterAWarning()
     {
         var errors = await _scripts.RunAsync(
-            0, "set -e; drain; await; boot; open", "--sweep", "--require-all", "--failures=errors,slow,no-quorum");
+            0, "set -e; drain; await; boot; open", "--sweep", "--failures=errors,slow,no-quorum");
 
         Assert.StartsWith("nomadnodes: warning: Only Nomad is replaced.", errors, StringComparison.Ordinal);
         Assert.Contains("Its files stay from run to run. A swept command gets no standard input.", errors, StringComparison.Ordinal);
@@ -171,7 +171,7 @@ public sealed class ExecScriptSweepTests : IDisposable
     [ToolsFact("sh", "curl")]
     public async Task SuccessWithoutWork_Passes_AndIsListed()
     {
-        var errors = await _scripts.RunAsync(0, "send v1/nodes || exit 0; drain", "--sweep", "--failures=error", "--require-all");
+        var errors = await _scripts.RunAsync(0, "send v1/nodes || exit 0; drain", "--sweep", "--failures=error");
 
         Assert.Contains(
             "but need a look:\n  GET /v1/nodes#1:error\nThe script exited with 0 without a change. That is safe only",
@@ -189,11 +189,11 @@ public sealed class ExecScriptSweepTests : IDisposable
             send v1/node/$node/eligibility -d '{"Eligibility": "ineligible"}'
             """;
 
-        var errors = await _scripts.RunAsync(0, Script, "--sweep", "--failures=error,lost");
+        var errors = await _scripts.RunAsync(0, Script, "--sweep", "--failures=error,lost", "--require-all=false");
 
         Assert.Contains("1 not tested", errors, StringComparison.Ordinal);
         Assert.Contains("left the nodes and pools as the clean run does", errors, StringComparison.Ordinal);
-        await _scripts.RunAsync(1, Script, "--sweep", "--failures=error,lost", "--require-all");
+        await _scripts.RunAsync(1, Script, "--sweep", "--failures=error,lost");
     }
 
     [ToolsTheory("sh", "curl", "jq")]
@@ -219,7 +219,7 @@ public sealed class ExecScriptSweepTests : IDisposable
         // The clean run starts once, and the run of the first point twice.
         const string Script = "set -e; echo >>starts; send v1/nodes; [ $(wc -l <starts) -ne 4 ]; send v1/jobs";
 
-        var errors = await _scripts.RunAsync(1, Script, "--sweep", "--failures=error", "--require-all");
+        var errors = await _scripts.RunAsync(1, Script, "--sweep", "--failures=error");
 
         Assert.Contains("not reached:\n  GET /v1/jobs#1:error\nNo request reached the point.", errors, StringComparison.Ordinal);
     }

@@ -17,6 +17,15 @@ public sealed class ExecScriptTests : IDisposable
         Assert.Matches(@"\Aalpha: drained, rebooted, ends ready and ineligible\nJOB .*\nweb +g +4 +3 +4 +\S+\n\z", errors);
     }
 
+    [ToolsTheory("sh", "curl")]
+    [InlineData(1, "true")]
+    [InlineData(1, "sleep 1m")]
+    [InlineData(7, "exit 7")]
+    public async Task ScriptWithoutARequest_Fails(int code, string script) => Assert.Contains(
+        "nomadnodes: The script fails, because no request has reached the server.",
+        await _scripts.RunAsync(code, script),
+        StringComparison.Ordinal);
+
     [ToolsFact("sh", "curl")]
     public async Task EndOfABusyMachine_Fails_UnlessItIsAllowedOrNotTheScripts()
     {
@@ -55,11 +64,14 @@ web +g +4 +0 +4 ", errors);
     public Task ManualClock_KeepsUpWithRealTime() => _scripts.RunAsync(
         0, "drain; while drains; do :; done", "--Clock:Mode=manual", "--Simulation:Realistic=false", "--Simulation:HealthyDelay=1ms");
 
-    [ToolsFact("sh")]
+    [ToolsFact("sh", "curl")]
     public Task Sleep_NeedsNoAccessToTheServer_AndRejectsWhatTheUsualOneDoes() => _scripts.RunAsync(
-        0, "PATH=${PATH%%:*}; sleep 1h 0.5 && ! sleep && ! sleep soon && ! sleep -1", "--Control:Access=off", "--Acl:Enabled=true");
+        0,
+        "send v1/status/leader; PATH=${PATH%%:*}; sleep 1h 0.5 && ! sleep && ! sleep soon && ! sleep -1",
+        "--Control:Access=off",
+        "--Acl:Enabled=true");
 
-    [ToolsFact("sh")]
+    [ToolsFact("sh", "curl")]
     public async Task Sleep_WithoutATemporaryFolder_IsTheUsualOne_AfterANote()
     {
         using var directory = new AgentDirectory();
@@ -70,7 +82,7 @@ web +g +4 +0 +4 ", errors);
             UserEnvironment.WithProgram(),
             "sh",
             "-c",
-            "TMPDIR=$PWD/gone nomadnodes exec --script --Seed empty -- sleep 0");
+            """TMPDIR=$PWD/gone nomadnodes exec --script --Seed empty -- sh -c 'sleep 0 && curl -s --noproxy "*" $NOMAD_ADDR/v1/nodes'""");
 
         Assert.True(code == 0, output);
         Assert.Matches("note: sleep takes real time, because the temporary folder .*/gone/ is missing.* Set TMPDIR", output);

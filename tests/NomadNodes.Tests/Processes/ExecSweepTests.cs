@@ -65,13 +65,17 @@ public sealed class ExecSweepTests : IDisposable
     }
 
     [ToolsFact("sh", "curl")]
-    public async Task RequestOutsideTheSteps_IsNotTested_AndFailsWithRequireAll()
+    public async Task RequestOutsideTheSteps_IsNotTested_AndFailsUnlessRequireAllIsOff()
     {
         const string Script = $"curl -fsS --noproxy '*' -X POST \"$NOMAD_ADDR/_emulator/clock/step\"; {Read}";
+        string[] sweep = ["--sweep", "--failures=no-quorum,lag", "--Clock:Mode=manual"];
 
-        var (code, _, errors) = await ExecAsync(["--sweep", "--require-all", "--failures=no-quorum,lag", "--Clock:Mode=manual"], Script);
+        var (code, _, errors) = await ExecAsync(sweep, Script);
+        var others = await Task.WhenAll(
+            ExecAsync(["--require-all", .. sweep], Script), ExecAsync(["--require-all", "false", .. sweep], Script));
 
-        Assert.Equal(1, code);
+        Assert.Equal((1, 1, 0), (code, others[0].Code, others[1].Code));
+        Assert.Contains("not reached or not tested, use --require-all false.", errors, StringComparison.Ordinal);
         Assert.Contains("0 failed, 1 passed, 0 not reached, 1 not tested.", errors, StringComparison.Ordinal);
         Assert.Contains("nothing moves that clock. Let the service work inside nomad.run", errors, StringComparison.Ordinal);
     }

@@ -30,7 +30,7 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
         return end with
         {
             LostWork = FindLostWork(),
-            Mistakes = rules.FailingKinds(options),
+            Mistakes = rules.FailingKinds(options.Mistakes),
             HungAfter = isHanging ? limit : null,
         };
 
@@ -45,5 +45,5 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
 
     private string? FindLostWork() => rules.Allowed.Contains(WarningKind.RemovedWhileRunning)
         ? null
-        : options.Warnings.Read().FirstOrDefault(warning => warning.Kind == WarningKind.RemovedWhileRunning)?.Text.Split(". ")[0];
+        : options.Mistakes.Warnings.Read().FirstOrDefault(one => one.Kind == WarningKind.RemovedWhileRunning)?.Text.Split(". ")[0];
 }

@@ -32,7 +32,7 @@ internal static class ClusterSetup
         .AddSingleton(server)
         .AddSingleton(server.Restarts)
         .AddSingleton(server.Sweep)
-        .AddSingleton(new WarningLists(server.Warnings, server.Hints))
+        .AddSingleton(server.Mistakes)
         .AddSingleton(new SeedCatalog(server.Settings))
         .AddSingleton<ClusterSelection, SelectionByName>()
         .AddSingleton<ClusterDirectory>()

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using NomadNodes.Model;
 
 namespace NomadNodes.Emulator.Sweeps;
 

@@ -132,8 +132,8 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     {
         if (!HasPassed && Failed.Count == 0 && Results.Count == Runs.Count)
         {
-            yield return setup.RequireAll && HasMissedARun
-                ? $"With {setup.Terms.RequireAll}, each run must pass, unless its failure cannot apply to its request."
+            yield return Passed.Count > 0
+                ? $"Each run must test its failure. To accept runs that were not reached or not tested, use {setup.Terms.NotRequireAll}."
                 : "No run has tested anything.";
         }
 

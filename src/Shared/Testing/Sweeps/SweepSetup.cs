@@ -31,14 +31,14 @@ internal sealed record SweepSetup(SweepTerms Terms)
 /// <summary>The parts of a report that differ between .NET and the command line.</summary>
 /// <param name="HowToRepeat">Gets the option that repeats a run alone.</param>
 /// <param name="HowToMoveTheClock">The advice for a test that takes no steps.</param>
-/// <param name="RequireAll">The name of that option.</param>
+/// <param name="NotRequireAll">The option with which a run need not test anything.</param>
 /// <param name="RealTime">The name of that option.</param>
 /// <param name="StreamFailures">The option that adds the failures of event streams to the usual ones.</param>
 /// <param name="OneAtATime">The option with which the runs follow each other.</param>
 internal sealed record SweepTerms(
     Func<string, string> HowToRepeat,
     string HowToMoveTheClock,
-    string RequireAll,
+    string NotRequireAll,
     string RealTime,
     string StreamFailures,
     string OneAtATime);

@@ -8,7 +8,7 @@ namespace NomadNodes.Tests.Documents.Guides;
 [Trait("Suite", "Full")]
 public sealed class ScriptGuideTests : IDisposable
 {
-    private const string WholeSweep = "--sweep --require-all";
+    private const string WholeSweep = "--sweep --Seed";
 
     // The whole sweep of reboot.sh needs minutes of processor time, which it shares with the other tests.
     private static readonly TimeSpan Limit = Command.TestRunnerLimit * 2;
@@ -45,7 +45,7 @@ public sealed class ScriptGuideTests : IDisposable
         var script = Regex.Replace(run.Files["reboot.sh"], pattern, wrong);
 
         return FollowAsync(new GuideRun(
-            "cp -R ../nomadnodes/samples/shell/fakes .\n" + run.Command.Replace(WholeSweep, "", StringComparison.Ordinal),
+            "cp -R ../nomadnodes/samples/shell/fakes .\n" + run.Command.Replace(WholeSweep, "--Seed", StringComparison.Ordinal),
             new Dictionary<string, string>(run.Files) { ["reboot.sh"] = script },
             failure));
     }
@@ -83,10 +83,10 @@ public sealed class ScriptGuideTests : IDisposable
     }
 
     private static GuideRun InParallel(GuideRun run) =>
-        run with { Command = run.Command.Replace(WholeSweep, $"{WholeSweep} --parallel 3", StringComparison.Ordinal) };
+        run with { Command = run.Command.Replace(WholeSweep, $"--parallel 3 {WholeSweep}", StringComparison.Ordinal) };
 
     private static GuideRun Only(string name, GuideRun run) =>
-        run with { Command = run.Command.Replace(WholeSweep, $"--sweep-only '{name}'", StringComparison.Ordinal) };
+        run with { Command = run.Command.Replace(WholeSweep, $"--sweep-only '{name}' --Seed", StringComparison.Ordinal) };
 
     private async Task FollowAsync(GuideRun run)
     {

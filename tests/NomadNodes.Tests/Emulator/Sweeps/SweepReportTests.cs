@@ -5,7 +5,7 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class SweepReportTests
 {
     private static readonly SweepSetup Setup =
-        new(new SweepTerms(run => run, "", "--require-all", "--real-time", "--failures cut", "--parallel 1"));
+        new(new SweepTerms(run => run, "", "--require-all false", "--real-time", "--failures cut", "--parallel 1"));
 
     private static readonly SweepView Injected = new([], null, [new("", default, "GET /v1/nodes", "500")], ["real"], Steps: 0, Story: "");
 
