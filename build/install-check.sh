@@ -78,8 +78,7 @@ keep() {
     cp -r "$1" "$out/$2"
 }
 
-# The JavaScript guide is followed with the oldest Node.js that Vitest supports, and with its own npm.
-install_tools node-22 nodejs=22
+"$repository/build/tools.sh" node
 
 # The new user keeps this machine's package sources, and reads the packages in its cache, except for earlier builds of ours.
 mkdir -p "$scratch/home/.nuget" "$scratch/cache"

@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Packs the npm package, installs the archive outside the checkout, and runs its tests with four versions of Node.js.
-# It gets these with micromamba or conda. Usage: build/npm-check.sh PROGRAM [TEST FILE]...
+# Packs the npm package, installs the archive outside the checkout, and runs its tests.
+# Usage: build/npm-check.sh PROGRAM [TEST FILE]...
 set -euo pipefail
 [ -x "${1:-}" ] || { echo "Usage: build/npm-check.sh PROGRAM [TEST FILE]..." >&2; exit 2; }
 PATH=$(cd "$(dirname "$1")" && pwd):$PATH
 shift
 cd "$(dirname "$0")/.."
 source build/common.sh
+build/tools.sh node
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 server_log=$scratch/log
@@ -20,23 +21,7 @@ cd "$scratch"
 archive=$(npm pack --loglevel=error "$repository/fixtures/javascript")
 npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=error "./$archive" >/dev/null
 [ $# -gt 0 ] || set -- *.test.mjs
-# These files take most of the time, and depend least on the version of Node.js.
-mapfile -t quick < <(printf '%s\n' "$@" | grep -vE '^(busy-pool|guide|sweep|limits|methods|runners|server)\.')
-# These files follow the manual with Vitest, which needs Node.js 22.
-mapfile -t guides < <(printf '%s\n' "$@" | grep -E '^(busy-pool|guide)\.')
-mapfile -t others < <(printf '%s\n' "$@" | grep -vE '^(busy-pool|guide)\.')
-
-# check_node VERSION FILE...
-check_node() (
-    [[ $(node --version). == "v$1."* ]] || install_tools "node-$1" "nodejs=$1"
-    # Many tests wait, so more of them run than the machine has cores.
-    nomadnodes exec --Seed empty --Log:Level off -- node --test --test-concurrency=3 --test-reporter=spec "${@:2}" >"$server_log" 2>&1 ||
-        fail "the tests fail with Node.js $1"
-    echo "npm: $(grep -Po 'ℹ pass \K\d+' "$server_log") tests pass with Node.js $(node --version)"
-)
-
-# The manual names the first version as the oldest one. Keep the last one at the newest major version.
-[ ${#others[@]} -eq 0 ] || check_node 20.18.1 "${others[@]}"
-[ ${#guides[@]} -eq 0 ] || check_node 22 "${guides[@]}"
-[ ${#quick[@]} -eq 0 ] || check_node 24 "${quick[@]}"
-check_node 26 "$@"
+# Many tests wait, so more of them run than the machine has cores.
+nomadnodes exec --Seed empty --Log:Level off -- node --test --test-concurrency=3 --test-reporter=spec "$@" >"$server_log" 2>&1 ||
+    fail "the tests fail"
+echo "npm: $(grep -Po 'ℹ pass \K\d+' "$server_log") tests pass with Node.js $(node --version)"

@@ -1,12 +1,19 @@
 #!/usr/bin/env bash
 # Installs the given programs if they are missing. That needs root and apt-get; otherwise the script names them and fails.
-# Usage: build/tools.sh node npm python3 curl jq
+# Usage: build/tools.sh node python3 curl jq
 set -euo pipefail
 # Either form of Chromium will do. The headless one is smaller, and the tests take a quarter less time with it.
-declare -A packages=([node]=nodejs [npm]=npm [python3]=python3 [pytest]=python3-pytest [curl]=curl
+declare -A packages=([python3]=python3 [pytest]=python3-pytest [curl]=curl
     [openssl]=openssl [jq]=jq [go]=golang-go [gofmt]=golang-go [chromium]=chromium-headless-shell [git]=git [strace]=strace)
 missing=()
 for tool in "$@"; do
+    # Debian's Node.js is too old, so this one is only checked.
+    if [ "$tool" = node ]; then
+        version=$(node --version 2>/dev/null) || version=none
+        [[ $version =~ ^v([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 26 ] && command -v npm >/dev/null && continue
+        echo "tools: install Node.js 26 or later with npm first; the PATH has $version" >&2
+        exit 1
+    fi
     # A name such as python3-pip is a module of the system's Python, whatever other Python is on the PATH.
     if [[ $tool == python3-* ]]; then
         module=${tool#python3-}

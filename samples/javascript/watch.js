@@ -1,8 +1,6 @@
 // Follows the nodes of a Nomad cluster through its event stream, with fetch alone: for await (const event of watchNodes(address)) …
 // It neither retries nor reconnects, and notices a silent stream only when fetch gives up, after five minutes.
 
-import { fileURLToPath } from 'node:url';
-
 /** What happens to nodes after an index, or from now on: {index, type, name, status}. Ends with the stream, or when the signal says so. */
 export async function* watchNodes(address, { after, signal } = {}) {
     const index = (after ?? await currentIndex(address)) + 1;
@@ -45,6 +43,6 @@ async function* linesOf(body) {
     }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
     for await (const event of watchNodes(process.env.NOMAD_ADDR ?? 'http://127.0.0.1:4646')) console.log(event);
 }

@@ -18,7 +18,7 @@ cleanup() {
 trap cleanup EXIT
 
 [ "$(uname -s) $(uname -m)" = "Linux x86_64" ] || fail "one of the clients is a program for Linux on x64; this is $(uname -s) on $(uname -m)"
-build/tools.sh node npm || fail "the clients are npm packages: they need Node.js 18 or later, with npm"
+build/tools.sh node
 
 (cd tests/clients && npm ci --no-audit --no-fund --loglevel=error) || fail "npm could not install what tests/clients/package-lock.json names"
 

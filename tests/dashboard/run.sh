@@ -8,7 +8,7 @@ mode=${2:-}
 program=$(realpath "$1")
 cd "$(dirname "$0")"
 export NO_PROXY=127.0.0.1 no_proxy=127.0.0.1 PROGRAM=$program
-../../build/tools.sh node npm chromium
+../../build/tools.sh node chromium
 npm ci --no-audit --no-fund --loglevel=error
 CHROMIUM=$(command -v chromium-headless-shell || command -v chromium)
 export CHROMIUM
