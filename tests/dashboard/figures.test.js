@@ -19,6 +19,29 @@ withPage("the time below the count grows with a running clock, also without a dr
   await row.getByText(`1m ${Math.round(/^1m([\d.]+)s$/.exec(TimeBelow)[1])}s below`).waitFor();
 });
 
+withPage("each shortage has its own row, whatever the count is afterwards", async (page, server) => {
+  const advance = By => server.send("POST", "/_emulator/clock/advance", { By });
+  await server.send("POST", "/v1/job/webapp/scale", { Count: 12, Target: { Group: "webapp" } });
+  await advance("10m");
+  await drainPool(server, -1);
+  await advance("1h");
+  await server.send("DELETE", "/v1/job/webapp");
+  await advance("1m");
+  await visit(page, server, "history");
+
+  const rows = main(page).getByRole("row", { name: "webapp" });
+  await rows.first().waitFor();
+  const { Count, Shortages } = (await server.send("GET", "/_emulator/history")).Groups.find(group => group.JobID === "webapp");
+  assert.deepEqual([Count, Shortages.length, Shortages[0].Duration], [0, 2, "59m59s"]);
+  const [outage, scaling, ...others] = await rows.allInnerTexts();
+  assert.match(outage, /nomad-\d+ drain started.*59m 59s below/s);
+  assert.ok(outage.includes(Shortages[0].Start.slice(11, 19)), outage);
+  assert.match(scaling, /\d ms below/);
+  assert.equal(await rows.last().locator(".failed").count(), 0);
+  assert.deepEqual(others, []);
+  await main(page).getByRole("row", { name: "prod/example" }).getByText("Not placed: no eligible node").waitFor();
+});
+
 withPage("a forced drain is called so", async (page, server) => {
   const { NodeID } = await runWeb(server);
   await server.send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });

@@ -158,7 +158,8 @@ internal sealed record GroupView(
     /// <summary>Gets whether the count has always been 0.</summary>
     internal bool IsIdle { get; init; }
 
-    internal IReadOnlyList<Shortage> Shortages { get; init; } = [];
+    /// <summary>The three longest times in which fewer ran than should, longest first.</summary>
+    public IReadOnlyList<Shortage> Shortages { get; init; } = [];
 }
 
 /// <summary>The first time at which the fewest allocations of a group ran.</summary>

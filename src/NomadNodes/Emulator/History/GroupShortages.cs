@@ -1,3 +1,4 @@
+using NomadNodes.Emulator.Binding;
 using NomadNodes.Evaluations;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
@@ -74,8 +75,8 @@ internal sealed class GroupShortages(GroupKey key)
     public IReadOnlyList<Shortage> Longest(DateTimeOffset now, Snapshot? state) => _open is null || now <= _open.Start ? _longest :
     [
         .. _longest
-            .Append(_open with { Duration = now - _open.Start, Unplaced = _open.Unplaced ?? (state is null ? null : UnplacedIn(state)) })
-            .OrderByDescending(shortage => shortage.Duration)
+            .Append(_open with { Length = now - _open.Start, Unplaced = _open.Unplaced ?? (state is null ? null : UnplacedIn(state)) })
+            .OrderByDescending(shortage => shortage.Length)
             .Take(MaxKept),
     ];
 
@@ -91,13 +92,15 @@ internal sealed class GroupShortages(GroupKey key)
 /// <param name="Index">The index of the write with which it began.</param>
 internal sealed record Shortage(ulong Index, DateTimeOffset Start)
 {
-    public TimeSpan Duration { get; init; }
+    public string Duration => DurationText.Of(Length);
 
     public IReadOnlyList<HistoryChange> Causes { get; init; } = [];
 
-    /// <summary>Gets why the scheduler found no node, or null if it did.</summary>
+    /// <summary>Why the scheduler found no node, or null if it did.</summary>
     public string? Unplaced { get; init; }
 
     /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
-    public string? JoinedNode { get; init; }
+    internal string? JoinedNode { get; init; }
+
+    internal TimeSpan Length { get; init; }
 }

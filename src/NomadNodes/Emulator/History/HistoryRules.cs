@@ -212,7 +212,7 @@ internal static class HistoryRules
         var until = shortage.JoinedNode is { } node ? $" until {node} joined" : "";
         var unplaced = shortage.Unplaced is { } reason ? $" No node had room for a replacement{until}: {reason}." : "";
         var causes = shortage.Causes.Count > 0 ? "Caused by:" : "No drain and no lost node caused it.";
-        var time = $"{DurationText.Of(shortage.Duration)} from {HistoryChange.Moment(shortage.Index, shortage.Start)}.";
+        var time = $"{shortage.Duration} from {HistoryChange.Moment(shortage.Index, shortage.Start)}.";
         return shortage.Causes.Select(change => $"  {change.Describe()}").Prepend($"{time}{unplaced} {causes}");
     }
 

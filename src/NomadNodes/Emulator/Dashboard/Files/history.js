@@ -5,13 +5,13 @@ import { json } from "./api.js";
 import { clusterTime, model, on } from "./feed.js";
 import { html, render } from "./html.js";
 import { jobName } from "./jobs.js";
-import { dateText, durationText, nanoseconds, plural } from "./text.js";
+import { dateText, durationText, listText, nanoseconds, plural } from "./text.js";
 
 /** @typedef {{Method: string, Path: string}} Cause */
 /** @typedef {{Change: string, EndedBy?: string, Request: Cause | null}} Effect */
 /** @typedef {Effect & {Index: number, Time: string, Kind: string, ID: string, Name: string}} Change */
-/** @typedef {{Count: number, Running: number, Lowest: number | null, TimeBelow: string}} Counts */
-/** @typedef {Counts & {Namespace: string, JobID: string, TaskGroup: string}} Group */
+/** @typedef {{Start: string, Duration: string, Causes: Change[], Unplaced: string | null}} Shortage */
+/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Count: number, Running: number, Shortages: Shortage[]}} Group */
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
 
@@ -75,7 +75,7 @@ customElements.define("nn-history", class extends HTMLElement {
     render(this, html`
       <div class="toolbar"><h2>Since ${dateText(new Date(run.Since))} UTC</h2>
         <span class="hint">${peak}</span></div>
-      ${drainChart(spansOf(run))}${shortGroups(run.Groups)}
+      ${drainChart(spansOf(run))}${shortages(run.Groups)}
       <section class="card" data-key="changes"><h2>Changes of nodes and pools</h2>
         ${entries.length === 0 && html`<p class="hint">None yet.</p>`}
         <ol class="timeline">${entries.slice(0, this.#entries).map(entry)}</ol>
@@ -175,13 +175,14 @@ function drainChart(all) {
         dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
 }
 
-/** @param {Group[]} all @returns {unknown} */
-function shortGroups(all) {
-  const groups = all.filter(group => group.Lowest !== null && group.Lowest < group.Count);
-  return groups.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups that fell below their count</h2>
-    <table>${groups.slice(0, mostRows).map(group => html`<tr>
-      <td class="wide">${jobName({ Namespace: group.Namespace, ID: group.JobID })} <small>${group.TaskGroup}</small></td>
-      <td class="failed">down to ${group.Lowest} of ${group.Count}</td>
-      <td>${durationText((nanoseconds(group.TimeBelow) ?? 0) / 1e9)} below</td></tr>`)}</table>
-    ${groups.length > mostRows && html`<p class="hint">${plural(groups.length - mostRows, "more group")} not shown.</p>`}</section>`;
+/** @param {Group[]} groups @returns {unknown} */
+function shortages(groups) {
+  const rows = groups.flatMap(group => group.Shortages.map(one => ({ ...group, ...one, seconds: (nanoseconds(one.Duration) ?? 0) / 1e9 })));
+  return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the longest times</small></h2>
+    <table>${rows.sort((a, b) => b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
+      <td class="wide">${jobName({ Namespace: row.Namespace, ID: row.JobID })} <small>${row.TaskGroup}, from ${dateText(new Date(row.Start))}</small>
+        <div class="hint">${listText(row.Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`), mostNames)}</div>
+        ${row.Unplaced && html`<div class="failed">Not placed: ${row.Unplaced}</div>`}</td>
+      <td>${durationText(row.seconds)} below</td></tr>`)}</table>
+    ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "shorter time")} not shown.</p>`}</section>`;
 }
