@@ -77,6 +77,21 @@ withPage("a redirect keeps the cluster", async (page, server) => {
   await page.getByText("Requests go to the cluster sw.").waitFor();
 });
 
+withPage("the manual's links keep the cluster", async (page, server) => {
+  await create(server, "sw");
+  await page.goto(`${server.address}/?cluster=sw`);
+  const [manual] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "Docs" }).click()]);
+  await manual.waitForURL("**/manual/");
+  await manual.getByRole("navigation").getByRole("link", { name: "Overview" }).click();
+  await manual.waitForURL("**/README.md?cluster=sw");
+  const header = manual.getByRole("banner");
+  assert.equal(await header.getByRole("link", { name: "Swagger" }).getAttribute("href"), `${server.address}/swagger/index.html?cluster=sw`);
+
+  await header.getByRole("link", { name: "Dashboard" }).click();
+  await counts(manual).getByText("ready").waitFor();
+  assert.equal(await chosen(manual).textContent(), "sw");
+});
+
 withPage("a deleted cluster is created again as the advice says", async (page, server) => {
   await create(server, "two");
   for (const [address, link] of [
