@@ -280,7 +280,7 @@ withPage("nodes that came while a filter hid them appear without it", async (pag
 
 withPage("drains are stopped and forced, in the drawer and in the list", async (page, server) => {
   const drawer = page.getByRole("complementary");
-  for (const [within, stop, force] of [[drawer, "Stop drain", "Force drain…"], [main(page), "Stop", "Force…"]]) {
+  for (const [within, stop, force] of [[drawer, "Stop drain", "Force drain…"], [main(page), "Stop…", "Force…"]]) {
     const { NodeID } = await runWeb(server);
     await page.goto(`${server.address}/_emulator/ui/#drains?node=${NodeID}`);
     for (const [button, sent, status] of [[stop, '"DrainSpec":null', "canceled"], [force, '"Deadline":-1', "complete"]]) {
@@ -289,6 +289,10 @@ withPage("drains are stopped and forced, in the drawer and in the list", async (
       await main(page).getByText("10m left").waitFor();
       await click(within, button);
       if (button === force) await submitDialog(page, {}, "Force");
+      if (button === "Stop…") {
+        await page.getByRole("dialog").getByText("makes 1 node eligible").waitFor();
+        await submitDialog(page, {}, "Stop");
+      }
       await page.getByRole("status").getByText(sent).waitFor();
       await server.send("POST", "/_emulator/clock/advance", { By: "2s" });
       await main(page).getByText("No node is draining").waitFor();

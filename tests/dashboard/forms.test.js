@@ -139,3 +139,33 @@ withPage("a dialog stays while its request runs, also in a browser without close
   await page.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
 });
+
+withPage("a rehearsal asks for a filter instead of a name, and its example works", async (page) => {
+  await click(page, "Rehearse drain…");
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Nodes that match").fill("nomad-4");
+  assert.ok(await dialog.getByLabel("Nodes that match").evaluate(input => input.validity.patternMismatch));
+
+  await dialog.getByLabel("Nodes that match").fill(await dialog.locator("code").first().innerText());
+  await click(dialog, "Rehearse");
+  await page.getByText("Draining 1 node takes").waitFor();
+});
+
+withPage("a fault rule with the usual response needs a delay", async (page, server) => {
+  await tab(page, "Faults");
+  const delay = main(page).getByLabel("Delay");
+  await main(page).getByLabel("Response").selectOption("as usual");
+  for (const text of ["", " none"]) {
+    await delay.fill(text);
+    assert.match(await delay.evaluate(input => input.validationMessage), /^Enter a delay/);
+  }
+
+  await delay.fill("2s");
+  await click(page, "Add fault");
+  await main(page).getByText("2s later").waitFor();
+  await delay.fill("");
+  await main(page).getByLabel("Response").selectOption("closed connection");
+  await click(page, "Add fault");
+  await main(page).getByRole("cell", { name: "closed connection" }).waitFor();
+  assert.equal((await server.send("GET", "/_emulator/faults")).Faults.length, 2);
+});

@@ -1,6 +1,6 @@
 // @ts-check
 // <nn-drains>: every draining node, what is left on it, and the time until its deadline.
-import { act, actOnAll } from "./api.js";
+import { actOnAll } from "./api.js";
 import { set } from "./address.js";
 import { advanceUntilDrained } from "./advance.js";
 import { confirm } from "./dialog.js";
@@ -32,9 +32,9 @@ customElements.define("nn-drains", class extends HTMLElement {
       const id = button?.value ?? "";
       switch (button?.dataset.do) {
         case "node": set({ node: id }); break;
-        case "stop": await act("PUT", `/v1/node/${id}/drain`, { DrainSpec: null, MarkEligible: true }); break;
+        case "stop": await stop("Stop the drain", model.drains.filter(drain => drain.ID === id)); break;
         case "force": await forceDrain(id); break;
-        case "stop-all": await stopAll(model.drains); break;
+        case "stop-all": await stop("Stop all drains", model.drains); break;
         case "advance": await this.#advance(); break;
       }
     });
@@ -61,9 +61,9 @@ customElements.define("nn-drains", class extends HTMLElement {
   }
 });
 
-/** @param {Drain[]} drains */
-async function stopAll(drains) {
-  if (!await confirm("Stop all drains", `Stops ${plural(drains.length, "drain")}, and makes the nodes eligible: ${namesOf(drains)}.`, "Stop")) return;
+/** @param {string} title @param {Drain[]} drains */
+async function stop(title, drains) {
+  if (!await confirm(title, `Stops ${plural(drains.length, "drain")}, and makes ${plural(drains.length, "node")} eligible: ${namesOf(drains)}.`, "Stop")) return;
   // The request would also make a node eligible whose drain has completed since the question.
   const open = new Set(model.drains.map(drain => drain.ID));
   await actOnAll(drains.filter(drain => open.has(drain.ID)), ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]);
@@ -76,5 +76,5 @@ function row(drain) {
   return html`<tr data-key="${drain.ID}" class="${drain.Stuck && "error"}"><td><button class="link" data-do="node" value="${drain.ID}">${drain.Name}</button>${drain.Stuck && html`<span class="badge error">stuck</span>`}</td>
     <td class="wide">${bar}${drain.WaitsFor.map(reason => html`<div class="hint">${reason}</div>`)}</td><td>${all === 0 ? "nothing to move" : `${moved} of ${all} moved`}${stopped > 0 && html`<div class="failed">${stopped} stopped, not replaced</div>`}</td>
     <td>${drain.Forced ? "forced" : left === null ? "no deadline" : left <= 0 ? "deadline reached" : `${durationText(left)} left`}</td>
-    <td class="actions"><button data-do="stop" value="${drain.ID}">Stop</button> <button data-do="force" value="${drain.ID}" title="Stop the remaining allocations at once">Force…</button></td></tr>`;
+    <td class="actions"><button data-do="stop" value="${drain.ID}">Stop…</button> <button data-do="force" value="${drain.ID}" title="Stop the remaining allocations at once">Force…</button></td></tr>`;
 }

@@ -81,11 +81,11 @@ customElements.define("nn-faults", class extends HTMLElement {
       set({ method: "", path: "" }, undefined, true);
       /** @type {HTMLElement} */ (form.querySelector("[name=Effect]")).focus();
     });
-    form.addEventListener("change", () => {
-      const hasStatus = /** @type {HTMLSelectElement} */ (form.elements.namedItem("Effect")).value === "status";
-      /** @type {HTMLElement} */ (form.querySelector(".status")).hidden = !hasStatus;
+    form.addEventListener("input", () => {
+      const [effect, status, delay] = ["Effect", "Status", "Delay"].map(name => /** @type {HTMLInputElement} */ (form.elements.namedItem(name)));
       // The browser would refuse the form for a field that it cannot show.
-      /** @type {HTMLInputElement} */ (form.elements.namedItem("Status")).disabled = !hasStatus;
+      /** @type {HTMLElement} */ (form.querySelector(".status")).hidden = status.disabled = effect.value !== "status";
+      delay.setCustomValidity(effect.value === "none" && ["", "none"].includes(delay.value.trim()) ? "Enter a delay, such as 2s." : "");
     });
     form.addEventListener("submit", async event => {
       event.preventDefault();

@@ -45,7 +45,7 @@ function readFilter() {
 
 /** The actions on selected nodes. Each is offered while it changes one of them. @type {Record<string, {text: string, fits: (node: FeedNode) => boolean, asks?: (nodes: FeedNode[]) => Promise<boolean>, of: (node: FeedNode) => [string, string, unknown?]}>} */
 const actions = {
-  stop: { text: "Stop drain", fits: node => node.State === "draining", of: ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }] },
+  stop: { text: "Stop drain, make eligible", fits: node => node.State === "draining", of: ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }] },
   ineligible: { text: "Make ineligible", fits: node => node.State === "ready", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "ineligible" }] },
   eligible: { text: "Make eligible", fits: node => node.State === "ineligible", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "eligible" }] },
   down: { text: "Set down", fits: node => node.State !== "down", asks: confirmDown, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "down" }] },

@@ -16,7 +16,8 @@ const mostRows = 40;
 export async function rehearse(selection) {
   const report = await ask("Rehearse a drain", html`
     <p>Drains the nodes in a copy of this cluster, and reports at once what happens to the jobs. The cluster itself does not change.</p>
-    ${selection.Nodes ? html`<p><b>${plural(selection.Nodes.length, "selected node")}:</b> ${namesOf(selection.Nodes)}</p>` : html`<label>Nodes that match <input name="Filter" value="${selection.Filter}" placeholder='NodeClass == "old"' required autofocus></label>`}
+    ${selection.Nodes ? html`<p><b>${plural(selection.Nodes.length, "selected node")}:</b> ${namesOf(selection.Nodes)}</p>` : html`<label>Nodes that match <input name="Filter" value="${selection.Filter}" pattern=".*[\\s=].*" title='Enter a filter, such as Name == "nomad-4"' required autofocus></label>
+      <p class="hint">A filter, such as <code>Name == "nomad-4"</code> or <code>NodeClass == "old"</code>.</p>`}
     <label>Deadline <input name="Deadline" value="1h" required></label>
     <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Rehearse", form =>
     act("POST", "/_emulator/rehearse", { ...selection.Nodes ? { Nodes: selection.Nodes.map(node => node.ID) } : { Filter: form.Filter }, Deadline: goDuration(form.Deadline), IgnoreSystemJobs: form.IgnoreSystemJobs === "true" }));
