@@ -21,7 +21,7 @@ check_python() (
     certificates=$(mktemp -d)
     trap 'rm -rf "$certificates"' EXIT
     "$program" exec --Seed empty --Log:Level off --Http:Tls:Directory "$certificates" -- \
-        python -m pytest -q -n 3 -p no:cacheprovider tests/test_watches.py
+        python -m pytest -q -n 3 -p no:cacheprovider tests/test_watches.py tests/test_async_watches.py
 )
 
 check_python 3.9 time-machine
