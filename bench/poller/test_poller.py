@@ -15,7 +15,7 @@ def poll(address: str) -> None:
         time.sleep(30)
 
 
-def test_poller(nomad: Cluster, nomad_time: None) -> None:
+def test_poller(nomad: Cluster) -> None:
     nomad.add_nodes("a", "b", "c")
     # This counter does not follow the cluster's clock.
     start = time.perf_counter()
