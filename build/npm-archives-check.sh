@@ -101,10 +101,10 @@ make_archives() {
 }
 
 (make_archives)
-# These versions differ in how they link commands.
-use_npm 10.9.11
-check_clone
+# Node.js 26 comes with the first version, and the second is the latest.
 use_npm 11.19.1
+check_clone
+use_npm 12.2.3
 check_clone
 check_workflow
 echo "npm archives: a clone passes its test after npm ci, without .NET"
