@@ -24,7 +24,6 @@ internal static class WarningDocs
             the further mistakes. `Hints` and `DroppedHints` have the same form and limits.
 
             The server ignores the calls of the .NET handles and of the dashboard, and requests with the header `X-Emulator-Unseen`.
-            Exception: if `Journal:Capacity` is 0, their drains and purges count.
 
             **Rules of `busy-loop` and `retry-without-pause`**
 
@@ -96,7 +95,7 @@ internal static class WarningDocs
             * `ended-while-stopping`: A machine is terminated or rebooted after a drain, and allocations of service or batch jobs that the
               drain has stopped are still running on it. If the call has `ByService` false, there is no hint.
             * `unstated-setting`, for `Edition`: The server accepts a pool with a `SchedulerConfiguration`, a namespace with a
-              `NodePoolConfiguration`, or a job with `multiregion`, `schedule` or `numa` from your service.
+              `NodePoolConfiguration`, or a job with [fields of that edition](compatibility.md#jobs) from your service.
             * `unstated-setting`, for `Http:Limits:MaxConnectionsPerClient`: One address has more than 100 blocking queries open in the
               cluster. Event streams do not count, and the queries to the address of each machine count separately.
             """,
