@@ -103,6 +103,12 @@ dotnet nuget remove source nomadnodes >"$log" || true
 serves README.md NomadNodes
 [ -s nomadnodes/data/nomadnodes.db ] || fail "the server of the README stores nothing"
 
+cd nomadnodes
+run README.md NomadNodes 3
+cd ~
+installed ~/.dotnet/tools
+dotnet tool uninstall --global nomadnodes >"$log"
+
 run docs/install.md "From git"
 installed ~/.dotnet/tools
 restored=$(find nomadnodes -maxdepth 3 -name obj -not -path 'nomadnodes/src/*')

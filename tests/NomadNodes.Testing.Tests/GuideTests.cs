@@ -57,6 +57,19 @@ public sealed class GuideTests
         return FollowAsync(run with { Failure = "forced-drain" });
     }
 
+    [Fact]
+    public Task FirstTest_SurvivesALongDrain() => FollowAsync(FirstTestWithALongDrain());
+
+    [Fact]
+    public Task FirstTest_TimesOutInALongDrain_WithoutItsWait() =>
+        FollowAsync(FirstTestWithALongDrain().With("Maintenance.cs", "&wait=1m", "") with { Failure = "HttpClient.Timeout" });
+
+    /// <summary>The batch job of the clutter makes the drain last until its deadline.</summary>
+    [Fact]
+    public Task Autoscaler_SurvivesALongDrain() => FollowAsync(Guide.RunsOf("test-an-autoscaler.md")[^1]
+        .With("Autoscaler.cs", "FromMinutes(5)", "FromMinutes(10)")
+        .With("AutoscalerTests.cs", "FromMinutes(10)", "FromMinutes(15)"));
+
     internal static async Task FollowAsync(GuideRun run)
     {
         var test = Compile(run.Files).GetExportedTypes()
@@ -94,4 +107,12 @@ public sealed class GuideTests
         Assert.DoesNotContain(diagnostics, one => one is { Severity: >= DiagnosticSeverity.Warning, Id: not "CS1701" });
         return Assembly.Load(image.ToArray());
     }
+
+    /// <summary>A batch job keeps an old node draining for ten minutes, and the client's timeout follows the shared clock.</summary>
+    private static GuideRun FirstTestWithALongDrain() => Guide.RunsOf("first-test.md")[^1].With(
+        "MaintenanceTests.cs", "await nomad.Nodes.AddAsync(2);", """
+        await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(10)));
+        await nomad.Nodes.AddAsync(2);
+        _ = nomad.Clock.Provider;
+        """);
 }

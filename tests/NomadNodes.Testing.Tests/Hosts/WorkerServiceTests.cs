@@ -41,6 +41,28 @@ public sealed class WorkerServiceTests
     }
 
     [Fact]
+    public async Task StartThatRetries_Finishes_WithinAClockRun()
+    {
+        await using var nomad = await StartAsync();
+        await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/nodes", Status = 500, Count = 2 });
+        using var http = nomad.CreateClient();
+        var loader = HostKit.WorkIn(Place.Start, async stop =>
+        {
+            while (!(await http.GetAsync(new Uri("/v1/nodes", UriKind.Relative), stop)).IsSuccessStatusCode)
+            {
+                await Task.Delay(TimeSpan.FromMinutes(1), nomad.Clock.Provider, stop);
+            }
+        });
+        await using var service = new Factory(host => host.ConfigureServices(services => services.AddSingleton(loader)))
+            .WithNomad(nomad, useClock: true);
+
+        await nomad.Clock.RunAsync(Task.Run(() => service.Services));
+
+        Assert.True(service.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.IsCancellationRequested);
+        await nomad.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 3);
+    }
+
+    [Fact]
     public async Task ServiceWithoutAddHttpClient_HasNoFactory_AsInProduction()
     {
         await using var nomad = await StartAsync();
