@@ -161,7 +161,7 @@ def race_of_drain_and_deployment(change: Change) -> bool:
     return has_raced and (change.is_queued or change.was_updating)
 
 
-# docs/compatibility.md or tools/scheduler-differences.md names each of these.
+# docs/compatibility.md or tools/rare-differences.md names each of these.
 DOCUMENTED: list[Trigger] = [
     collection_of_batch_work,
     drain_of_stopping_work,

@@ -1,4 +1,4 @@
-"""The differences of permissions that are no mistakes: docs/compatibility.md names them, or a recording of 2.0 has our result.
+"""The differences of permissions that are no mistakes: the lists of differences name them, or a recording of 2.0 has our result.
 
 The docstring of each rule names its row or its recording. A rule checks the operation and both outcomes, because a wide rule hides leaks.
 """

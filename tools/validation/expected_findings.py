@@ -1,4 +1,4 @@
-"""The differences of the validation that are no mistakes: docs/compatibility.md names them, or a recording of 2.0 has our result."""
+"""The differences of the validation that are no mistakes: the lists of differences name them, or a recording of 2.0 has our result."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""The kinds of differences that are no mistakes. Most texts begin with the row of docs/compatibility.md that names the kind.
+"""The kinds of differences that are no mistakes. Most texts begin with their row in docs/compatibility.md or rare-differences.md.
 
 known_wakes.py, known_events.py and known_pages.py have their rules. A rule names the request, the write and the values of both sides
 as closely as it can, because a wide rule hides faults.

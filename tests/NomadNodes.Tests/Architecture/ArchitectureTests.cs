@@ -24,7 +24,7 @@ public sealed class ArchitectureTests
     [Fact]
     public void Documentation_ShowsTheOrder() => Assert.Equal(
         Order,
-        File.ReadLines(Repository.PathOf("docs", "architecture.md"))
+        File.ReadLines(Repository.PathOf("src", "NomadNodes", "INTERNALS.md"))
             .Where(line => line.StartsWith("| `", StringComparison.Ordinal))
             .Select(line => line.Split('`')[1])
             .Where(Order.Contains));

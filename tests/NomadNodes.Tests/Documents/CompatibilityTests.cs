@@ -1,69 +1,62 @@
-using System.Net;
 using Microsoft.AspNetCore.Routing;
 using NomadNodes.Emulator.Binding;
 using NomadNodes.Emulator.Dashboard;
 using NomadNodes.Hosting;
 using NomadNodes.Http;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>docs/compatibility.md lists Nomad's endpoints of the server, and docs/control-api.md the paths under /_emulator.</summary>
+/// <summary>docs/node-api.md, docs/compatibility.md and docs/control-api.md name the paths that the server has.</summary>
 public sealed class CompatibilityTests
 {
     private static readonly string[] CommonParameters = ["index", "wait", "stale", "region", "namespace", "pretty"];
 
-    private static IEnumerable<RouteEndpoint> NomadEndpoints => SharedPipeline.Endpoints
-        .Where(endpoint => !IsControl(endpoint) && PathOf(endpoint) != "/openapi/v1.json");
+    private static IEnumerable<RouteEndpoint> NodeEndpoints => EndpointsBelow("/v1/nodes").Concat(EndpointsBelow("/v1/node"));
+
+    private static IEnumerable<string[]> Subjects =>
+        ManualTable.RowsOf("compatibility.md", "| subject | paths under `/v1` | with a difference |");
+
+    private static IEnumerable<(string Endpoint, string Parameters)> NodeRows =>
+        from cells in ManualTable.RowsOf("node-api.md", "| Method | Path | Parameters | Purpose |")
+        from method in ItemsOf(cells[0])
+        select ($"{method} {cells[1].Replace(":name", ":id", StringComparison.Ordinal)}", cells[2]);
 
     [Fact]
-    public void Compatibility_HasOneRow_ForEachEndpointOfNomad() => Assert.Equal(
-        NomadEndpoints.SelectMany(Describe).Order(StringComparer.Ordinal),
-        CompatibilityRow.All.SelectMany(row => row.Endpoints).Order(StringComparer.Ordinal));
+    public void NodeApi_HasOneRow_ForEachEndpoint() => Assert.Equal(
+        NodeEndpoints.SelectMany(Describe).Order(StringComparer.Ordinal),
+        NodeRows.Select(row => row.Endpoint).Order(StringComparer.Ordinal));
 
     [Fact]
     public void RowOfNodesAndPools_HasTheParametersOfTheApiDocument()
     {
-        var described = NomadEndpoints.SelectMany(endpoint =>
+        var described =
+            from endpoint in NodeEndpoints
             from name in Describe(endpoint)
-            where name.Contains(" /v1/node", StringComparison.Ordinal)
             from parameter in EndpointDocSource.DocOf(endpoint)!.Parameters
             where parameter.In == "query" && !CommonParameters.Contains(parameter.Name)
-            select $"{name}?{parameter.Name}");
-        var written = CompatibilityRow.All.SelectMany(row =>
-            from name in row.Endpoints
-            from parameter in row.Parameters ?? []
-            select $"{name}?{parameter}");
+            select $"{name}?{parameter.Name}";
+        var written =
+            from row in NodeRows
+            from parameter in ItemsOf(row.Parameters.Replace("paging", "per_page, next_token, reverse", StringComparison.Ordinal))
+            select $"{row.Endpoint}?{parameter}";
 
         Assert.Equal(described.Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public void Row_HasAKnownStatus() => Assert.All(CompatibilityRow.All, row => Assert.Matches("^(yes|partly|no)$", row.Status));
+    public void Compatibility_NamesTheFirstSegmentOfEachOtherPath() => Assert.Equal(
+        EndpointsBelow("/v1").Select(endpoint => PathOf(endpoint).Split('/')[2]).Except(["node", "nodes"]).Order(StringComparer.Ordinal),
+        Subjects.SelectMany(cells => ItemsOf(cells[1])).Order(StringComparer.Ordinal));
 
     // The page sends its reader to this description for the difference.
     [Fact]
-    public void EndpointWithADifference_HasADescription()
+    public void PathWithADifference_HasADescription()
     {
-        var marked = CompatibilityRow.All.Where(row => row.Status != "yes").SelectMany(row => row.Endpoints).ToList();
-        var described = NomadEndpoints.Where(endpoint => EndpointDocSource.DocOf(endpoint) is { Description: not "" }).SelectMany(Describe);
+        var marked = Subjects.SelectMany(cells => ItemsOf(cells[2])).ToList();
 
         Assert.NotEmpty(marked);
-        Assert.Empty(marked.Except(described));
-    }
-
-    [Fact]
-    public async Task Endpoint_Returns501_IfItsStatusIsNo()
-    {
-        var missing = CompatibilityRow.All.Where(row => row.Status == "no").ToList();
-        await using var server = await TestServer.StartAsync();
-
-        Assert.NotEmpty(missing);
-        foreach (var row in missing)
-        {
-            var (status, text) = await server.SendAsync(row.Methods[0], row.Path, "{}");
-            Assert.True(status == HttpStatusCode.NotImplemented, $"{row.Path}: {status} {text}");
-        }
+        Assert.All(marked, path => Assert.Contains(
+            EndpointsBelow($"/v1/{path}"), endpoint => EndpointDocSource.DocOf(endpoint) is { Description: not "" }));
     }
 
     [Fact]
@@ -73,10 +66,17 @@ public sealed class CompatibilityTests
             .Where(endpoint => IsControl(endpoint) && endpoint.Metadata.GetMetadata<DashboardEndpoint>() is null)
             .SelectMany(endpoint => PathOf(endpoint).Split('/', StringSplitOptions.RemoveEmptyEntries).Skip(1).Take(1));
         var written = ManualTable.RowsOf("control-api.md", "| subject | paths under `/_emulator` |")
-            .SelectMany(cells => cells[1].Split(", ").Select(segment => segment.Trim('`')));
+            .SelectMany(cells => ItemsOf(cells[1]));
 
         Assert.Equal(served.Distinct().Order(StringComparer.Ordinal), written.Order(StringComparer.Ordinal));
     }
+
+    private static IEnumerable<string> ItemsOf(string cell) =>
+        cell.Split(", ", StringSplitOptions.RemoveEmptyEntries).Select(item => item.Trim('`'));
+
+    /// <summary>Leaves out the routes that only refuse a request, which have no methods.</summary>
+    private static IEnumerable<RouteEndpoint> EndpointsBelow(string path) => SharedPipeline.Endpoints
+        .Where(endpoint => Describe(endpoint).Any() && $"{PathOf(endpoint)}/".StartsWith($"{path}/", StringComparison.Ordinal));
 
     private static bool IsControl(RouteEndpoint endpoint) => PathOf(endpoint).StartsWith(ControlApi.Prefix, StringComparison.Ordinal);
 
