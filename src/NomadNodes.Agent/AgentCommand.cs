@@ -149,6 +149,29 @@ internal static partial class AgentCommand
                 {string.Join("\n    ", AgentFlags.OthersWithEffect.Chunk(FlagsPerLine).Select(names => "-" + string.Join(" -", names)))}
 
               The command accepts all other flags of `nomad agent`, but they have no effect.
+              `-dev-connect`, `-dev-consul` and `-dev-vault` act as `-dev`, and the last two also add a Consul or a Vault.
+
+              These keys of configuration files have an effect. All others are only shown in /v1/agent/self:
+
+                name region datacenter bind_addr data_dir log_level log_json addresses.http ports.http acl.enabled
+                leave_on_interrupt leave_on_terminate http_api_response_headers enable_debug
+                server:     enabled min_heartbeat_ttl heartbeat_grace max_heartbeats_per_second event_buffer_size
+                            default_scheduler_config job_max_count job_max_priority job_default_priority job_max_source_size
+                            node_gc_threshold job_gc_threshold job_gc_interval eval_gc_threshold batch_eval_gc_threshold
+                            deployment_gc_threshold acl_token_gc_threshold
+                client:     enabled node_class node_pool meta reserved (except cores) cpu_total_compute memory_total_mb
+                            disk_total_mb min_dynamic_port max_dynamic_port node_max_allocs host_volume host_network
+                            default_ineligible max_kill_timeout
+                limits:     http_max_conns_per_client (there is no limit unless it is set)
+                telemetry:  prometheus_metrics publish_node_metrics publish_allocation_metrics
+                tls:        http cert_file key_file ca_file verify_https_client
+
+              A host_network gets a generated address, and max_kill_timeout applies to all simulated clients.
+              `-dev` turns on the telemetry and enable_debug, which allows /v1/agent/host and /v1/agent/pprof without ACLs.
+              The API shows advertise, ports.rpc and ports.serf. Agents on one machine can join each other at the Serf port.
+              The server does not listen on the RPC port, and evaluates no templates: bind_addr and addresses.http must each
+              be a single address. If advertise has a template, the server advertises its listening address, and logs a warning.
+              Without `-dev`, a loopback address needs advertise, as in Nomad, unless Http:Address or Http:Port is set.
             """);
         return error is null ? Success : Failure;
     }

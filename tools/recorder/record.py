@@ -1,7 +1,69 @@
 #!/usr/bin/env python3
-"""Records scenarios on the Nomad that is on the PATH, and replays them on Nomad and on NomadNodes.
+r"""Records scenarios on the Nomad that is on the PATH, and replays them on Nomad and on NomadNodes.
 
-tests/NomadNodes.Conformance/README.md describes the files.
+tests/NomadNodes.Conformance/README.md has an example, and the rules of the comparison.
+
+The members of a scenario:
+
+  name          the name of the file, set by the recorder. It is unique in recordings
+  about         the behaviour that the scenario shows
+  server.acl    true: ACLs are on, and not bootstrapped
+  server.beats  true: Nomad expects a heartbeat every few seconds, and the recorder sends them for ready nodes.
+                Otherwise, a node stays ready for an hour
+  server.config further configuration of Nomad's agent, which NomadNodes does not get. With jobs, use {"server":
+                {"num_schedulers": 1}}, so that evaluations keep their order
+  server.version
+                the older version, set by the recorder
+  server.build  plain, set by the recorder for a build that sorts members and leaves out some nulls, as conda-forge's
+                and the newer releases for Linux do. From 1.11 on, LinuxConversationsTests replays it against the
+                default form, and compares both. All other replays use the suffix -macos, and ignore them
+  steps         the steps, in their order
+
+Steps:
+
+The member "do" is the kind of a step. Times are in seconds, and defaults are in parentheses.
+Each step can have a "note" for readers.
+
+  http          sends a request exactly as written. body is text; the recorder turns an object or a list into text.
+                Members: method, path; optional headers, body, as
+  wait          repeats a read until the value at the JSON pointer is that of "equals". Members: path, pointer,
+                equals, within (10); optional headers
+  pause         waits. On NomadNodes, more than 0.9 seconds pass on the cluster's clock. Members: seconds
+  watch         starts a blocking query. Members: as, path; optional headers
+  blocked       requires that the query still blocks after this time. Members: watch, for (0.3)
+  answered      awaits the response of the query, which must have blocked for not_before. Members: watch, within (5),
+                not_before (0)
+  stream        opens an event stream. keep lists further response headers to store. Members: as, path; optional
+                headers, keep
+  lines         awaits count lines, and takes all that have arrived as one JSON list, without heartbeats. Members:
+                stream, count, within (5)
+
+The other steps are those of a client node. The recorder sends them by Nomad's RPC, and the replay by the control API.
+The member "node" is the ID of a registered node, except in register.
+
+  register      registers the node. To run jobs, it also needs resources and a driver: copy a node from
+                recordings/lifecycle. Members: node, an object with at least ID, Name and Datacenter
+  status        reports a status, such as ready. Members: node, status
+  events        reports events. Members: node, events: a list with Message, Subsystem and Details
+  expire        sends no heartbeats until the server notices. It needs server.beats. Members: node
+  client        reports its pending allocations as running and healthy. Members: node, action: {"Step": "run"}
+  client        reports the allocations that must stop as complete. Members: node, action: {"Step": "stop"}
+  client        reports this status for its allocations of the job. Members: node, action: {"Step": "set", "Job": "web",
+                "ClientStatus": "failed"}
+
+The steps http, answered and lines get an "answer" with status, headers and body. A step without an answer runs, but
+nothing is compared.
+In body, \xNN is a byte that is not UTF-8, and DATA is the real server's folder. Status 0 means that the server closed
+the connection.
+
+Placeholders:
+
+The member "as" labels the response of a step. Later paths, headers, bodies and registered nodes can use its parts.
+For the label "a", these are:
+
+  {a.index}, {a.index+1}, {a.index-1}  X-Nomad-Index
+  {a.next}                             X-Nomad-NextToken
+  {a.json:/0/ID}                       the value at this JSON pointer
 """
 
 import argparse
@@ -86,7 +148,7 @@ def report(file: pathlib.Path, server_name: str, differences: list[str]) -> bool
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("files", nargs="+", type=pathlib.Path, metavar="FILE", help="a scenario, which gets its responses in place")
     parser.add_argument("--check", action="store_true", help="only replay the files on Nomad, of any version, and change nothing")
     parser.add_argument("--no-build", action="store_true", help="use the last Release build of NomadNodes.Conformance")

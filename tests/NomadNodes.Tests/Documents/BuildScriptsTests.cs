@@ -8,7 +8,7 @@ public sealed class BuildScriptsTests
     public void Readme_ListsEachScript()
     {
         var scripts = Directory.GetFiles(Repository.PathOf("build")).Where(file => Path.GetExtension(file) is ".sh" or ".py");
-        var rows = ManualTable.RowsOf(Repository.PathOf("build", "README.md"), "| script | kind | task |");
+        var rows = ManualTable.RowsOf(Repository.PathOf("build", "README.md"), "| scripts | task |");
 
         Assert.Equal(
             scripts.Select(Path.GetFileName).Order(StringComparer.Ordinal),
