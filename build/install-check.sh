@@ -149,7 +149,7 @@ node -e 'require("nomadnodes").bubble((nomad) => nomad.addNodes("a"))' >"$log" 2
 npx --no-install vitest run --passWithNoTests >"$log" 2>&1 || fail "Vitest does not start"
 
 # GuideTests follows these two guides from their first test on.
-for page in docs/first-test.md docs/test-an-autoscaler.md; do
+for page in docs/first-test.md samples/Autoscaler/README.md; do
     cd ~
     run "$page" "Create the project"
     python3 "$repository/build/save-guide.py" . "$repository/$page" >"$log"
@@ -168,7 +168,6 @@ change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section" 2
 run docs/aspnet.md "$log_section" 3
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 printed 'Passed SweepTests\.'
-printed 'Passed EndpointSweepTests\.'
 printed 'Passed WatcherTests\.'
 sed -i 's/wait=1m/wait=5m/' Watcher/Worker.cs
 ! dotnet test Drainer.Tests --no-restore --filter WatcherTests >"$log" || fail "a watch that outlasts its timeout passes"

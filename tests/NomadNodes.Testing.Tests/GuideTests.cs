@@ -12,6 +12,8 @@ namespace NomadNodes.Testing.Tests;
 [Trait("Suite", "Full")]
 public sealed class GuideTests
 {
+    internal const string Autoscaler = "../samples/Autoscaler/README.md";
+
     // As in a project of "dotnet new xunit".
     private const string ImplicitUsings = """
         global using System;
@@ -36,7 +38,7 @@ public sealed class GuideTests
     public Task FirstTest_FailsAsThePageShows_AndThenPasses() => Test_FailsAsThePageShows_AndThenPasses("first-test.md");
 
     [Theory]
-    [InlineData("test-an-autoscaler.md")]
+    [InlineData(Autoscaler)]
     [InlineData("sweep.md")]
     public async Task Test_FailsAsThePageShows_AndThenPasses(string page)
     {
@@ -66,7 +68,7 @@ public sealed class GuideTests
 
     /// <summary>The batch job of the clutter makes the drain last until its deadline.</summary>
     [Fact]
-    public Task Autoscaler_SurvivesALongDrain() => FollowAsync(Guide.RunsOf("test-an-autoscaler.md")[^1]
+    public Task Autoscaler_SurvivesALongDrain() => FollowAsync(Guide.RunsOf(Autoscaler)[^1]
         .With("Autoscaler.cs", "FromMinutes(5)", "FromMinutes(10)")
         .With("AutoscalerTests.cs", "FromMinutes(10)", "FromMinutes(15)"));
 

@@ -6,7 +6,7 @@ using NomadNodes.Tests.Documents.Guides;
 
 namespace NomadNodes.Testing.Tests.Samples;
 
-/// <summary>The finished service of docs/test-an-autoscaler.md does no harm when it removes one of two machines, which is busy.</summary>
+/// <summary>The finished service of samples/Autoscaler does no harm when it removes one of two machines, which is busy.</summary>
 [Trait("Suite", "Full")]
 public sealed class FinishedAutoscalerTests : IAsyncLifetime
 {
@@ -35,7 +35,7 @@ public sealed class FinishedAutoscalerTests : IAsyncLifetime
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
 
     private static readonly Assembly Compiled = GuideTests.Compile(
-        new Dictionary<string, string>(Guide.RunsOf("test-an-autoscaler.md")[^1].Files) { ["SlowCloud.cs"] = SlowCloud });
+        new Dictionary<string, string>(Guide.RunsOf(GuideTests.Autoscaler)[^1].Files) { ["SlowCloud.cs"] = SlowCloud });
 
     private readonly List<string> _machines = [];
     private NomadServer _nomad = null!;

@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Documents.Guides;
 /// </summary>
 internal static class Guide
 {
-    /// <summary>Gets the blocks marked <c>bash</c> that follow the first file. Those before it install NomadNodes.</summary>
+    /// <summary>Gets the blocks marked <c>bash</c> that follow the first file. Those before it prepare the project.</summary>
     /// <param name="page">The name of the page.</param>
     /// <param name="earlier">The files that the reader has from another page, or null.</param>
     public static List<GuideRun> RunsOf(string page, IReadOnlyDictionary<string, string>? earlier = null)
@@ -24,7 +24,14 @@ internal static class Guide
                 case "bash" when files.Count > 0:
                     runs.Add(new GuideRun(content.Trim(), new Dictionary<string, string>(files)));
                     break;
-                case "bash" or "console":
+                case "bash":
+                    foreach (var path in Regex.Matches(content, @"(?m)(?<=^cp \.\./nomadnodes/)\S+(?= \.$)").Select(match => match.Value))
+                    {
+                        files[Path.GetFileName(path)] = File.ReadAllText(Repository.PathOf(path)).ReplaceLineEndings("\n");
+                    }
+
+                    break;
+                case "console":
                     break;
                 case "output":
                     runs[^1] = runs[^1] with { Output = content };
