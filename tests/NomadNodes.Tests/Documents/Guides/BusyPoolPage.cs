@@ -8,18 +8,23 @@ internal static class BusyPoolPage
 {
     public const string Path = "docs/busy-pool.md";
 
+    // The page links to this test, and does not print it.
+    private const string GoTest = "busy_pool_test.go";
+
     /// <summary>Gets the names of the services. fixtures/javascript/tests/busy-pool.test.mjs has the same ones.</summary>
     public static TheoryData<string> Services =>
         ["correct", "reads one page", "terminates early", "takes pending for ended", "purges at once"];
 
     /// <param name="command">The command that runs the test.</param>
-    /// <param name="language">The language of the test's code block.</param>
+    /// <param name="language">The language of the test.</param>
     /// <param name="standIn">The name of the stand-in's file.</param>
     /// <param name="service">One of the <see cref="Services"/>.</param>
     public static GuideRun RunOf(string command, string language, string standIn, string service)
     {
-        var test = CodeBlock.AllOf(Path, language).Single();
-        var source = File.ReadAllText(Repository.PathOf("tests", "fixtures", "busy-pool", standIn));
+        var (name, test) = language == "go"
+            ? (GoTest, Read(GoTest))
+            : CodeBlock.AllOf(Path, language).Select(block => (block.File!, block.Text)).Single();
+        var source = Read(standIn);
         var (code, failure) = service switch
         {
             "correct" => (source, null),
@@ -29,8 +34,10 @@ internal static class BusyPoolPage
             "purges at once" => (WithoutLine(source, "disconnected"), "but found 1: … purged-while-alive"),
             _ => throw new ArgumentOutOfRangeException(nameof(service)),
         };
-        return new GuideRun(command, new Dictionary<string, string> { [test.File!] = test.Text, [standIn] = code }, failure);
+        return new GuideRun(command, new Dictionary<string, string> { [name] = test, [standIn] = code }, failure);
     }
+
+    private static string Read(string file) => File.ReadAllText(Repository.PathOf("tests", "fixtures", "busy-pool", file));
 
     private static string WithPendingAsEnded(string source, string language)
     {
