@@ -34,6 +34,7 @@ public sealed class FileModeTests : IDisposable
         File.SetUnixFileMode(_directory.Database, Shared);
 
         using var storage = _directory.Open();
+        storage.Accept();
 
         Assert.Equal(Shared | UnixFileMode.UserExecute, File.GetUnixFileMode(_directory.Path));
         Assert.Equal(Shared, File.GetUnixFileMode(_directory.Database));
