@@ -20,9 +20,10 @@ public sealed class ExecScriptTests : IDisposable
     [ToolsTheory("sh", "curl")]
     [InlineData(1, "true")]
     [InlineData(1, "sleep 1m")]
+    [InlineData(1, "curl -s $NOMAD_ADDR/_emulator/warnings/check")]
     [InlineData(7, "exit 7")]
     public async Task ScriptWithoutARequest_Fails(int code, string script) => Assert.Contains(
-        "nomadnodes: The script fails, because no request has reached the server.",
+        "nomadnodes: The script fails, because no request has reached Nomad's API.",
         await _scripts.RunAsync(code, script),
         StringComparison.Ordinal);
 
