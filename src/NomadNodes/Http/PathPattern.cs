@@ -38,18 +38,19 @@ internal sealed partial class PathPattern(string pattern)
     /// <summary>Checks whether a path of one of the routes can match.</summary>
     public bool FitsAny(IReadOnlyCollection<string> routes)
     {
-        // After the ID, a word must be one of the route, or /v1/node/*/drian would name a pool. After any other star, it can be an ID.
-        var beginsAtId = _glob[Start.Length..] is [_, '/', ..]
-            && routes.Any(route => route.StartsWith($"{Start}:id/", StringComparison.Ordinal));
-        return routes.Any(route => Fits(route, beginsAtId));
+        // A word is no ID if it follows the ID or ends any route. Otherwise, /v1/node/*/drian would name a pool.
+        var hasWords = _glob[Start.Length..] is [_, '/', .. var rest] && Start.EndsWith('/') && routes.Any(route =>
+            route.StartsWith($"{Start}:id/", StringComparison.Ordinal)
+            || route.Replace("/:id", "").EndsWith($"/{rest}", StringComparison.Ordinal));
+        return routes.Any(route => Fits(route, hasWords));
     }
 
     public override string ToString() => pattern;
 
-    private bool Fits(string route, bool beginsAtId)
+    private bool Fits(string route, bool hasWords)
     {
         // The IDs of jobs and variables can have slashes, so any text can follow.
-        if (route.Split('/') is [_, _, "job" or "var", ":id"] || (_glob.Contains('*') && !beginsAtId))
+        if (route.Split('/') is [_, _, "job" or "var", ":id"] || (_glob.Contains('*') && !hasWords))
         {
             return new PathPattern(route).MayMatch(Start);
         }
