@@ -175,6 +175,10 @@ printed 'HttpClient.Timeout of 100 seconds'
 own_key="If your service has its own key for the address"
 change Drainer/Program.cs docs/aspnet.md "$own_key"
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$own_key" 2
+# The finished service also survives a shared clock, and a drain that waits ten minutes for batch work.
+sed -i -e 's/WithNomad(nomad)/WithNomad(nomad, useClock: true)/; s/FromMinutes(10)/FromMinutes(15)/' \
+    -e '/RunAsync("web"/a await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(10)));' \
+    Drainer.Tests/EndpointTests.cs
 coverage=$(grep -oP '(?<=dotnet test --collect ")[^"]+' "$repository/docs/testing.md")
 # The other tests do not set the key, so they would reach the default address.
 dotnet test Drainer.Tests --no-restore --filter EndpointTests --collect "$coverage" >"$log"
