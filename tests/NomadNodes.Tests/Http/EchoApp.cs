@@ -36,6 +36,7 @@ internal sealed class EchoApp : IAsyncDisposable
         // With this form, the writer sends the bytes of a test unchanged.
         var settings = new ServerSettings { NomadVersion = "2.0-macos" };
         builder.Services.AddNomadHttp().AddSingleton(settings).AddSingleton(UrlSecrets.None).AddSingleton<CurrentMode>();
+        builder.Services.AddSingleton<INotImplementedObserver, NoObserver>();
         builder.WebHost.UseKestrelCore();
         builder.Services.Configure<KestrelServerOptions>(
             options => KestrelSetup.Configure(options, IPAddress.Loopback, 0, maxBodySize: 1024));
@@ -86,5 +87,12 @@ internal sealed class EchoApp : IAsyncDisposable
         MapEcho(app, "/v1/deep/{id}/a/b", "a-b");
         MapEcho(app, "/.well-known/jwks.json", "jwks", "GET");
         app.MapGet("/v1/fails", IResult () => throw new InvalidOperationException("the secret reason"));
+    }
+
+    private sealed class NoObserver : INotImplementedObserver
+    {
+        public void OnNotImplemented(HttpContext context, string feature)
+        {
+        }
     }
 }

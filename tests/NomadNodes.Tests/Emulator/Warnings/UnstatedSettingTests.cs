@@ -18,7 +18,10 @@ public sealed class UnstatedSettingTests : WarningTest
         { "/v1/node/pools", """{"Name": "shop", "SchedulerConfiguration": null}""", null },
         { "/v1/namespace/a", """{"Name": "a", "NodePoolConfiguration": {"Default": "default"}}""", "with a NodePoolConfiguration" },
         { "/v1/namespace/a", """{"Name": "a"}""", null },
-        { "/v1/jobs", JobWith(""", "Resources": {"Cores": 1, "NUMA": {"Affinity": "none"}}"""), "a job with" },
+        { "/v1/jobs", JobWith(""", "Resources": {"Cores": 1, "NUMA": {"Affinity": "none"}}"""), null },
+        { "/v1/jobs", JobWith(""", "Resources": {"Cores": 1, "NUMA": {"Affinity": "prefer"}}"""), "a job with" },
+        { "/v1/jobs", JobWith(""", "Vault": {"Role": "r", "Namespace": "team"}"""), "a job with" },
+        { "/v1/jobs", JobWith(""", "Consul": {"Cluster": "other"}"""), "a job with" },
         { "/v1/jobs", JobWith(""", "Schedule": {"Cron": {"Start": "0 0 9 * * * *", "End": "0 17", "Timezone": "UTC"}}"""), "a job with" },
         { "/v1/jobs", JobWith(""), null },
     };
