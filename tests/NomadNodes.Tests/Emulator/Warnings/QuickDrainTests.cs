@@ -133,8 +133,13 @@ public sealed class QuickDrainTests : WarningTest
     private async Task<bool> WarnsAsync(string text) =>
         (await WarningsAsync()).Any(warning => warning.Text.Contains(text, StringComparison.Ordinal));
 
-    private async Task<string> AddNodeAsync() =>
-        (await PutAsync("/_emulator/nodes", new { Status = "ready", Fill = true })).GetProperty("Nodes")[0].GetProperty("ID").GetString()!;
+    // A node's size and its rank among equal nodes follow from its ID, and both plays of a round must place the work alike.
+    private async Task<string> AddNodeAsync()
+    {
+        var id = $"00000000-0000-4000-8000-{(await Server.SendOkAsync("GET", "/v1/nodes")).GetArrayLength() + 1:D12}";
+        await PutAsync("/_emulator/nodes", new { ID = id, Status = "ready", Fill = true });
+        return id;
+    }
 
     private async Task StopAllocationsAsync(string node)
     {
