@@ -3,7 +3,9 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using NomadNodes.Emulator.Journal;
+using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
+using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -74,7 +76,8 @@ public sealed class FailedCheckTests : WarningTest
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, Server.Port);
         await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"GET {watch} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
-        await Server.SendOkAsync("GET", $"/_emulator/requests/wait?after={begun}");
+        await Timeouts.WaitUntilAsync(() =>
+            Server.Cluster.Get<BlockedReaders>().CountResting() + Server.Cluster.Get<OpenRequests>().MeasureStreams().Length == 1);
         await AdvanceAsync("5s");
 
         await Server.SendOkAsync("POST", "/_emulator/requests/interrupt");
