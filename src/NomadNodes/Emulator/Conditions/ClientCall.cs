@@ -29,8 +29,8 @@ internal sealed class ClientCall(
     /// <summary>Gets whether the delays of the fault rule follow the cluster's clock.</summary>
     public required bool IsDelayedOnClock { get; init; }
 
-    /// <summary>Gets or sets the entry in the journal, or null if there is none.</summary>
-    public JournalEntry? Entry { get; set; }
+    /// <summary>Gets the entry in the journal, or null if there is none.</summary>
+    public required JournalEntry? Entry { get; init; }
 
     /// <summary>Gets the phase in which the request has asked for the leader, or null if it has not.</summary>
     public LeaderPhase? Phase { get; private set; }

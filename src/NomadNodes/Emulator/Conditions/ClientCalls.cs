@@ -31,11 +31,10 @@ internal sealed class ClientCalls(
     private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Returns null for a request that ends at once on a server in good health. Call it before the journal shows the request, because a
-    /// test can then change the condition or advance the clock.
+    /// Returns null for a request that ends at once on a server in good health. Call it before <see cref="JournalEntry.Publish"/>.
     /// </summary>
     /// <param name="fault">The fault rule that applies, or null.</param>
-    public ClientCall? Begin(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
+    public ClientCall? Begin(HttpContext context, ClassifiedRequest request, AppliedFault? fault, JournalEntry? entry)
     {
         var isDelayedOnClock = fault is not null
             && fault.Delay + fault.Rule.ResponseDelay > TimeSpan.Zero
@@ -50,6 +49,7 @@ internal sealed class ClientCalls(
         {
             Arrival = TimeSpan.FromTicks(clock.GetCaughtUpTimestamp()),
             IsDelayedOnClock = isDelayedOnClock,
+            Entry = entry,
         };
         if (request.IsWatch)
         {

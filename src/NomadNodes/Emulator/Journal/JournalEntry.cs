@@ -78,6 +78,9 @@ internal sealed class JournalEntry(RequestJournal journal, ArrivedRequest reques
     /// <summary>Gets the duration, or null until the response has ended.</summary>
     public TimeSpan? Duration => Interlocked.Read(ref _duration) is >= 0 and var ticks ? TimeSpan.FromTicks(ticks) : null;
 
+    /// <summary>Shows the entry to readers. A test can then interrupt the request, change the condition or advance the clock.</summary>
+    public void Publish() => _journal?.Add(this);
+
     /// <summary>Stores a copy of the body.</summary>
     public void Take(ReadOnlyMemory<byte> body)
     {

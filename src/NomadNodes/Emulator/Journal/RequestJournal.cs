@@ -39,14 +39,14 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     /// <summary>Gets whether a reader has waited since the last change.</summary>
     public bool HasWaiters => Volatile.Read(ref _change) is not null;
 
-    /// <summary>Adds a request. Returns null if the journal is disabled.</summary>
+    /// <summary>Returns an entry that readers see after <see cref="JournalEntry.Publish"/>, or null if the journal is disabled.</summary>
     /// <param name="context">The request, which has just arrived.</param>
     /// <param name="target">The raw request target.</param>
     /// <param name="token">The accessor ID of the token, or an empty string.</param>
     /// <param name="fault">The name of the fault rule that applies, or null.</param>
     /// <param name="clusterTime">The time on the cluster's clock.</param>
     /// <param name="route">The route of the target.</param>
-    public JournalEntry? Begin(
+    public JournalEntry? CreateEntry(
         HttpContext context, string target, string token, string? fault = null, DateTimeOffset clusterTime = default, string route = "")
     {
         if (capacity == 0)
@@ -68,9 +68,25 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
                 return Task.CompletedTask;
             },
             entry);
-        Add(entry);
-        NotifyWaiters();
         return entry;
+    }
+
+    public void Add(JournalEntry entry)
+    {
+        lock (_lock)
+        {
+            entry.Sequence = ++_last;
+            if (_last - _first >= capacity)
+            {
+                DropOldest();
+            }
+
+            _ring[_last % capacity] = entry;
+            _size += entry.Size;
+            DropWhileTooLarge();
+        }
+
+        NotifyWaiters();
     }
 
     /// <summary>Gets the matching entries, oldest first.</summary>
@@ -198,22 +214,6 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
         if (HasWaiters)
         {
             Interlocked.Exchange(ref _change, null)?.SetResult();
-        }
-    }
-
-    private void Add(JournalEntry entry)
-    {
-        lock (_lock)
-        {
-            entry.Sequence = ++_last;
-            if (_last - _first >= capacity)
-            {
-                DropOldest();
-            }
-
-            _ring[_last % capacity] = entry;
-            _size += entry.Size;
-            DropWhileTooLarge();
         }
     }
 

@@ -25,12 +25,11 @@ internal sealed class RequestRecorder(
 {
     private const int LongestCause = 512;
 
-    /// <summary>Adds a client's request to the journal. Returns null if the journal is disabled.</summary>
-    public JournalEntry? Begin(HttpContext context, ClassifiedRequest request, string token, AppliedFault? fault)
+    /// <inheritdoc cref="RequestJournal.CreateEntry"/>
+    public JournalEntry? CreateEntry(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
     {
-        var entry = journal.Capacity == 0
-            ? null
-            : journal.Begin(context, secrets.Hide(request.Target), token, fault?.Rule.Name, clock.GetUtcNow(), request.Route);
+        var entry = journal.Capacity == 0 ? null : journal.CreateEntry(
+            context, secrets.Hide(request.Target), TokenOf(context.Request), fault?.Rule.Name, clock.GetUtcNow(), request.Route);
         entry?.Condition = condition.Label;
         entry?.WasServerBehind = condition.IsBehind;
         return entry;
@@ -76,8 +75,9 @@ internal sealed class RequestRecorder(
         context.Features.Set(new ErrorText(RequestErrors.TooManyConnections.Text.TrimEnd()));
         var request = ClassifiedRequest.Of(context);
         request.Route = routes.Of(request.Target);
-        var entry = Begin(context, request, TokenOf(context.Request), fault: null);
+        var entry = CreateEntry(context, request, fault: null);
         entry?.Condition = "connection limit";
+        entry?.Publish();
         entry?.End();
         detectors.OnEnded(new ClientExchange(context, request, loops.Now, Body: default, RequestEnd.Broken));
     }

@@ -121,9 +121,9 @@ internal sealed class TrafficMiddleware(
         }
 
         detectors.OnArrived(context, request);
-        exchange.Call = calls.Begin(context, request, exchange.Fault);
-        exchange.Entry = recorder.Begin(context, request, recorder.TokenOf(context.Request), exchange.Fault);
-        exchange.Call?.Entry = exchange.Entry;
+        exchange.Entry = recorder.CreateEntry(context, request, exchange.Fault);
+        exchange.Call = calls.Begin(context, request, exchange.Fault, exchange.Entry);
+        exchange.Entry?.Publish();
         exchange.Fault?.Entry = exchange.Entry;
         if (request.CanHaveBody)
         {

@@ -3,9 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using NomadNodes.Emulator.Journal;
-using NomadNodes.Emulator.Requests;
 using NomadNodes.Settings;
-using NomadNodes.State;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -76,8 +74,7 @@ public sealed class FailedCheckTests : WarningTest
         using var client = new TcpClient();
         await client.ConnectAsync(IPAddress.Loopback, Server.Port);
         await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"GET {watch} HTTP/1.1\r\nHost: localhost\r\n\r\n"));
-        await Timeouts.WaitUntilAsync(() =>
-            Server.Cluster.Get<BlockedReaders>().CountResting() + Server.Cluster.Get<OpenRequests>().MeasureStreams().Length == 1);
+        await Server.SendOkAsync("GET", $"/_emulator/requests/wait?after={begun}");
         await AdvanceAsync("5s");
 
         await Server.SendOkAsync("POST", "/_emulator/requests/interrupt");

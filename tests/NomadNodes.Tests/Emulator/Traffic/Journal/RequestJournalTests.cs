@@ -33,6 +33,17 @@ public sealed class RequestJournalTests
     }
 
     [Fact]
+    public void Request_IsNotListed_UntilItIsPublished()
+    {
+        var entry = _journal.CreateEntry(Requests.Get("/v1/nodes"), "/v1/nodes", "")!;
+        Assert.Empty(_journal.Read(All).Entries);
+
+        entry.Publish();
+
+        Assert.Same(entry, Assert.Single(_journal.Read(All).Entries));
+    }
+
+    [Fact]
     public void Request_ShowsItsResponse_AndHowLongItTook()
     {
         var (entry, context) = Begin("/v1/nodes");
