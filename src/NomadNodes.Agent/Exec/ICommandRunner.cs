@@ -30,9 +30,6 @@ internal sealed record CommandResult(int Code)
     /// <summary>Gets whether the run fails also with the exit code 0.</summary>
     public bool HasFailed { get; init; }
 
-    /// <summary>Gets why the run fails if no request has reached Nomad's API, or null if that is only noted.</summary>
-    public string? ErrorWithoutRequest { get; init; }
-
     /// <summary>Gets the lines with which the run ends.</summary>
     public IReadOnlyList<string> Lines { get; init; } = [];
 }
