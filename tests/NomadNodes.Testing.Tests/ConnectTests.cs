@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.AspNetCore.Builder;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -54,6 +55,20 @@ public sealed class ConnectTests
         Assert.Equal(HttpStatusCode.Forbidden, error.StatusCode);
         Assert.EndsWith("Send the value of the setting Control:Token.", error.Message, StringComparison.Ordinal);
         Assert.Equal(2, (await with.Nodes.ListAsync()).Count);
+    }
+
+    [Fact]
+    public async Task CheckOfTheWarnings_RefusesAServerThatLacksHints()
+    {
+        await using var old = await OtherServer.StartAsync(app => app.MapGet("/_emulator/{**path}", () => """{"Version": "0.19.0"}"""));
+        await using var current = await NomadServer.StartAsync();
+        await using var ofOld = NomadServer.Connect(old.Address);
+        await using var ofCurrent = NomadServer.Connect(current.Address);
+
+        await ofCurrent.Warnings.ShouldBeEmptyAsync();
+        var error = await Assert.ThrowsAsync<NotSupportedException>(() => ofOld.Warnings.ShouldBeEmptyAsync());
+
+        Assert.Equal("NomadNodes 0.19.0 lacks some hints. Upgrade the server to 0.20 or later.", error.Message);
     }
 
     [Fact]

@@ -10,6 +10,7 @@ namespace NomadNodes.Testing.Handles;
 public sealed class WarningsHandle
 {
     private const string Path = "/_emulator/warnings";
+    private static readonly Version OldestServer = new(0, 20);
 
     private readonly ServerLink _link;
 
@@ -37,10 +38,17 @@ public sealed class WarningsHandle
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
-    public Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default)
+    /// <exception cref="NotSupportedException">The server is so old that it lacks some hints.</exception>
+    public async Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default)
     {
         _link.Sweep?.Warnings.Skip(_link);
-        return _link.CheckAsync(
+        var version = _link.Target.IsInProcess ? null : (await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Version;
+        if (Version.TryParse(version, out var number) && number < OldestServer)
+        {
+            throw new NotSupportedException($"NomadNodes {version} lacks some hints. Upgrade the server to {OldestServer} or later.");
+        }
+
+        await _link.CheckAsync(
             $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}&hints={hints}", cancellationToken);
     }
 
