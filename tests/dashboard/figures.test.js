@@ -34,12 +34,33 @@ withPage("each shortage has its own row, whatever the count is afterwards", asyn
   const { Count, Shortages } = (await server.send("GET", "/_emulator/history")).Groups.find(group => group.JobID === "webapp");
   assert.deepEqual([Count, Shortages.length, Shortages[0].Duration], [0, 2, "59m59s"]);
   const [outage, scaling, ...others] = await rows.allInnerTexts();
-  assert.match(outage, /nomad-\d+ drain started.*59m 59s below/s);
+  assert.match(outage, /nomad-\d+ drain started.*Not placed: no eligible node.*as few as 0 of 12.*59m 59s below/s);
   assert.ok(outage.includes(Shortages[0].Start.slice(11, 19)), outage);
-  assert.match(scaling, /\d ms below/);
+  assert.match(scaling, /as few as 9 of 12.*\d ms below/s);
   assert.equal(await rows.last().locator(".failed").count(), 0);
   assert.deepEqual(others, []);
   await main(page).getByRole("row", { name: "prod/example" }).getByText("Not placed: no eligible node").waitFor();
+});
+
+withPage("a short outage is shown in red, before the longer dips of a drain", async (page, server) => {
+  const send = async (...request) => {
+    await server.send(...request);
+    await server.send("POST", "/_emulator/clock/advance", { By: "20m" });
+  };
+  await send("POST", "/_emulator/reset", { Seed: "empty" });
+  await send("POST", "/_emulator/nodes/scale", { Count: 1 });
+  await send("PUT", "/v1/jobs", { Job: { ID: "web", TaskGroups: [{ Name: "g", Count: 6, Tasks: [{ Name: "t", Driver: "docker" }] }] } });
+  await send("POST", "/_emulator/nodes/scale", { Count: 2 });
+  const [{ NodeID }] = await server.send("GET", "/v1/job/web/allocations");
+  await send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+  await send("PUT", `/v1/node/${NodeID}/eligibility`, { Eligibility: "eligible" });
+  const other = (await server.send("GET", "/v1/nodes")).find(node => node.ID !== NodeID);
+  await send("PUT", `/_emulator/node/${other.ID}/status`, { Status: "down" });
+  await visit(page, server, "history");
+
+  const rows = main(page).getByRole("row", { name: "web" });
+  assert.equal(await rows.first().locator(".failed").innerText(), "as few as 0 of 6");
+  assert.equal(await rows.filter({ hasText: "as few as 5 of 6" }).count(), 3);
 });
 
 withPage("a forced drain is called so", async (page, server) => {

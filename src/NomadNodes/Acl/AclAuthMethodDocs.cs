@@ -35,7 +35,7 @@ internal static class AclAuthMethodDocs
     public static readonly EndpointDoc Create = new("Create or replace an auth method")
     {
         Description = "An existing method keeps the fields that the body leaves out, except Default. "
-            + "The request requires a management token.",
+            + "The request requires a management token. NomadNodes stores the method, but has no login.",
         Body = Body,
         Responses = WriteResponses,
     };

@@ -92,11 +92,11 @@ internal sealed class GroupHistory(GroupKey key)
 
         if (Running < Count)
         {
-            Shortages.Continue(index, time, before);
+            Shortages.Continue(index, time, Running, Count, before);
             return;
         }
 
-        Shortages.End(time);
+        Shortages.End(time, before);
         // Only a service has a fixed count. For other jobs, the count falls with each allocation that ends, so the missing allocations are
         // kept.
         if (Desired is not null)
@@ -109,12 +109,12 @@ internal sealed class GroupHistory(GroupKey key)
     public void TakeBaseline() => _course = GroupCourse.Start(Running + _stopping);
 
     /// <summary>Forgets the allocations and the job, and keeps the extremes.</summary>
-    public void Forget(DateTimeOffset now)
+    public void Forget((Snapshot State, DateTimeOffset End) before)
     {
-        (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(now), null, 0, 0, 0);
+        (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(before.End), null, 0, 0, 0);
         (IsWatched, IsInJob, Desired, Limit, LastNode) = (false, false, null, 0, "");
         _lost.Clear();
-        Shortages.End(now);
+        Shortages.End(before.End, before.State);
         Shortages.ForgetMissing();
     }
 
@@ -125,7 +125,7 @@ internal sealed class GroupHistory(GroupKey key)
             Below = TimeBelow(now),
             IsWatched = IsWatched,
             IsIdle = !_hasHadCount,
-            Shortages = Shortages.Longest(now, state),
+            Shortages = Shortages.Worst(now, state),
         };
 
     // A restore can set a manual clock back.
@@ -158,7 +158,7 @@ internal sealed record GroupView(
     /// <summary>Gets whether the count has always been 0.</summary>
     internal bool IsIdle { get; init; }
 
-    /// <summary>The three longest times in which fewer ran than should, longest first.</summary>
+    /// <summary>The three longest times in which fewer ran than should, longest first, and then the deepest if it is another.</summary>
     public IReadOnlyList<Shortage> Shortages { get; init; } = [];
 }
 

@@ -6,14 +6,14 @@ using NomadNodes.State;
 
 namespace NomadNodes.Emulator.History;
 
-/// <summary>Why allocations of one task group are missing, and the longest times in which it was below its count.</summary>
+/// <summary>Why allocations of one task group are missing, and the worst times in which it was below its count.</summary>
 internal sealed class GroupShortages(GroupKey key)
 {
+    public const int MaxLongest = 3;
     private const int MaxCauses = 20;
-    private const int MaxKept = 3;
 
     private readonly List<(string Name, IReadOnlyList<HistoryChange> Causes)> _missing = [];
-    private IReadOnlyList<Shortage> _longest = [];
+    private List<Shortage> _ended = [];
     private Shortage? _open;
 
     /// <summary>Gets the changes of nodes that have stopped the allocations which have no running replacement.</summary>
@@ -48,7 +48,7 @@ internal sealed class GroupShortages(GroupKey key)
 
     /// <summary>Follows a write after which the group is below its count.</summary>
     /// <param name="before">The state before the write, which still has the evaluation that was blocked.</param>
-    public void Continue(ulong index, DateTimeOffset time, Snapshot before)
+    public void Continue(ulong index, DateTimeOffset time, int running, int count, Snapshot before)
     {
         if (_open is { Unplaced: null } && PlacedOn is not null && UnplacedIn(before) is { } reason)
         {
@@ -56,7 +56,8 @@ internal sealed class GroupShortages(GroupKey key)
             _open = _open with { Unplaced = reason, JoinedNode = node?.CreateIndex > _open.Index ? node.Name : null };
         }
 
-        _open ??= new Shortage(index, time);
+        _open ??= new Shortage(index, time, running, count);
+        _open = running < _open.Lowest ? _open with { Lowest = running, Count = count } : _open;
         if (_missing.Count > 0 && _open.Causes.Count < MaxCauses)
         {
             _open = _open with { Causes = Merge(_open.Causes.Concat(Causes)) };
@@ -66,18 +67,21 @@ internal sealed class GroupShortages(GroupKey key)
     }
 
     /// <summary>Ends the present shortage, if there is one.</summary>
-    public void End(DateTimeOffset time) => (_longest, _open, PlacedOn) = (Longest(time, state: null), null, null);
+    public void End(DateTimeOffset time, Snapshot before) => (_ended, _open, PlacedOn) = (Worst(time, before), null, null);
 
     public void ForgetMissing() => _missing.Clear();
 
-    /// <summary>Gets the longest shortages, including the present one.</summary>
-    /// <param name="state">The present state, which says why allocations have no node.</param>
-    public IReadOnlyList<Shortage> Longest(DateTimeOffset now, Snapshot? state) => _open is null || now <= _open.Start ? _longest :
+    /// <summary>Gets the longest shortages and the deepest one, including the present one.</summary>
+    /// <param name="state">The last state of the present shortage, which says why allocations have no node.</param>
+    public List<Shortage> Worst(DateTimeOffset now, Snapshot state) => _open is null
+        ? _ended
+        : WorstOf([.. _ended, _open.Until(now) with { Unplaced = _open.Unplaced ?? UnplacedIn(state) }]);
+
+    // An outage can be shorter than the usual dips of a drain.
+    private static List<Shortage> WorstOf(List<Shortage> all) =>
     [
-        .. _longest
-            .Append(_open with { Length = now - _open.Start, Unplaced = _open.Unplaced ?? (state is null ? null : UnplacedIn(state)) })
-            .OrderByDescending(shortage => shortage.Length)
-            .Take(MaxKept),
+        .. all.Where(one => one.Length > TimeSpan.Zero).OrderByDescending(one => one.Length).Take(MaxLongest)
+            .Union(all.OrderBy(one => one.Lowest).ThenByDescending(one => one.Length).Take(1)),
     ];
 
     private static List<HistoryChange> Merge(IEnumerable<HistoryChange> causes) =>
@@ -90,7 +94,9 @@ internal sealed class GroupShortages(GroupKey key)
 
 /// <summary>A time in which a group ran fewer allocations than its count.</summary>
 /// <param name="Index">The index of the write with which it began.</param>
-internal sealed record Shortage(ulong Index, DateTimeOffset Start)
+/// <param name="Lowest">The fewest allocations that ran in it.</param>
+/// <param name="Count">The group's count at that moment.</param>
+internal sealed record Shortage(ulong Index, DateTimeOffset Start, int Lowest, int Count)
 {
     public string Duration => DurationText.Of(Length);
 
@@ -102,5 +108,8 @@ internal sealed record Shortage(ulong Index, DateTimeOffset Start)
     /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
     internal string? JoinedNode { get; init; }
 
-    internal TimeSpan Length { get; init; }
+    internal TimeSpan Length { get; private init; }
+
+    // A restore can set a manual clock back.
+    internal Shortage Until(DateTimeOffset end) => this with { Length = end > Start ? end - Start : TimeSpan.Zero };
 }

@@ -68,11 +68,12 @@ internal static class HistoryRules
                 return group.Lowest is null || group is { IsWatched: false, Count: > 0 } ? Incomplete(expected, group) : null;
             }
 
+            var longest = group.Shortages.Take(GroupShortages.MaxLongest).Where(shortage => shortage.Length > TimeSpan.Zero).ToList();
             return
             [
                 $"{expected} it was for {group.TimeBelow}. The longest times:",
-                .. group.Shortages.SelectMany(Describe),
-                .. Advice(group.Shortages.SelectMany(shortage => shortage.Causes)),
+                .. longest.SelectMany(Describe),
+                .. Advice(longest.SelectMany(shortage => shortage.Causes)),
             ];
         });
 

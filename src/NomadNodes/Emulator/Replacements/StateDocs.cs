@@ -49,7 +49,7 @@ internal static class StateDocs
             * A document with an `Index` is an exported state, and is restored exactly. It must contain `Identity`, `TableIndexes`, the
               built-in pools, the pool of each node, and every value that a registration would generate. No index can be higher than the
               index of the object that contains it.
-            * The [rules for a node's own `Fill` and for its CPU](add-and-fail-nodes.md#fields-of-new-nodes) apply to both forms.
+            * The [rules for a node's CPU](add-and-fail-nodes.md#fields-of-new-nodes) apply to both forms.
             * If the document has no secrets, `Warnings` reports that a variable stays empty, or that a token gets a new secret.
             * A blocking query continues to wait if the new index is not above its own, as after a restore on a real server.
             """,

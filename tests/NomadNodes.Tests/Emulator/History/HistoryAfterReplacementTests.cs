@@ -68,6 +68,25 @@ public sealed class HistoryAfterReplacementTests : IAsyncLifetime
 
     [Theory]
     [InlineData("restore")]
+    [InlineData("import")]
+    [InlineData("purge")]
+    public async Task Shortage_KeepsItsDepthAndItsReason_WhenItsJobIsReplacedOrRemoved(string way)
+    {
+        await RegisterAsync("web", count: 3);
+        await AdvanceAsync("1m");
+        var end = way == "purge" ? () => _server.SendOkAsync("DELETE", "/v1/job/web?purge=true") : await SaveAsync(way);
+        await DrainAsync(_nodes[0]);
+        await DrainAsync(_nodes[1]);
+
+        await end();
+
+        var shortage = Assert.Single((await GroupAsync("web")).GetProperty("Shortages").EnumerateArray());
+        Assert.Equal((1, 3), (shortage.GetProperty("Lowest").GetInt32(), shortage.GetProperty("Count").GetInt32()));
+        Assert.Contains("distinct_hosts", shortage.GetProperty("Unplaced").GetString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("restore")]
     [InlineData("as Nomad")]
     [InlineData("import")]
     public async Task Removal_HasTheDrainOfTheReplacedState(string way)

@@ -10,7 +10,7 @@ import { dateText, durationText, listText, nanoseconds, plural } from "./text.js
 /** @typedef {{Method: string, Path: string}} Cause */
 /** @typedef {{Change: string, EndedBy?: string, Request: Cause | null}} Effect */
 /** @typedef {Effect & {Index: number, Time: string, Kind: string, ID: string, Name: string}} Change */
-/** @typedef {{Start: string, Duration: string, Causes: Change[], Unplaced: string | null}} Shortage */
+/** @typedef {{Start: string, Duration: string, Lowest: number, Count: number, Causes: Change[], Unplaced: string | null}} Shortage */
 /** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Count: number, Running: number, Shortages: Shortage[]}} Group */
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
@@ -175,14 +175,14 @@ function drainChart(all) {
         dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
 }
 
-/** @param {Group[]} groups @returns {unknown} */
+/** Outages come first, however short they were. @param {Group[]} groups @returns {unknown} */
 function shortages(groups) {
   const rows = groups.flatMap(group => group.Shortages.map(one => ({ ...group, ...one, seconds: (nanoseconds(one.Duration) ?? 0) / 1e9 })));
-  return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the longest times</small></h2>
-    <table>${rows.sort((a, b) => b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
+  return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the worst times of each</small></h2>
+    <table>${rows.sort((a, b) => Math.sign(a.Lowest) - Math.sign(b.Lowest) || b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
       <td class="wide">${jobName({ Namespace: row.Namespace, ID: row.JobID })} <small>${row.TaskGroup}, from ${dateText(new Date(row.Start))}</small>
         <div class="hint">${listText(row.Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`), mostNames)}</div>
         ${row.Unplaced && html`<div class="failed">Not placed: ${row.Unplaced}</div>`}</td>
-      <td>${durationText(row.seconds)} below</td></tr>`)}</table>
-    ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "shorter time")} not shown.</p>`}</section>`;
+      <td class="${row.Lowest === 0 && "failed"}">as few as ${row.Lowest} of ${row.Count}</td><td>${durationText(row.seconds)} below</td></tr>`)}</table>
+    ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "further time")} not shown.</p>`}</section>`;
 }
