@@ -155,7 +155,7 @@ withPage("a fault rule with the usual response needs a delay", async (page, serv
   await tab(page, "Faults");
   const delay = main(page).getByLabel("Delay");
   await main(page).getByLabel("Response").selectOption("as usual");
-  for (const text of ["", " none"]) {
+  for (const text of ["", " none", "0s"]) {
     await delay.fill(text);
     assert.match(await delay.evaluate(input => input.validationMessage), /^Enter a delay/);
   }

@@ -85,7 +85,7 @@ customElements.define("nn-faults", class extends HTMLElement {
       const [effect, status, delay] = ["Effect", "Status", "Delay"].map(name => /** @type {HTMLInputElement} */ (form.elements.namedItem(name)));
       // The browser would refuse the form for a field that it cannot show.
       /** @type {HTMLElement} */ (form.querySelector(".status")).hidden = status.disabled = effect.value !== "status";
-      delay.setCustomValidity(effect.value === "none" && ["", "none"].includes(delay.value.trim()) ? "Enter a delay, such as 2s." : "");
+      delay.setCustomValidity(effect.value === "none" && !/[1-9]/.test(delay.value) ? "Enter a delay, such as 2s." : "");
     });
     form.addEventListener("submit", async event => {
       event.preventDefault();
