@@ -10,12 +10,10 @@ internal static class ManualFiles
 
     private const string Prefix = "Manual.";
 
-    private static readonly string[] ProgramPages =
-        ["CONTRIBUTING.md", "CONTRIBUTING-recipes.md", "CONTRIBUTING-manual.md", "docs/README.md"];
-
     public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControlEndpoints.Names()
         .Select(name => (PathOf(name), DocumentationControlEndpoints.Read(name)))
-        .Concat(ProgramPages.Select(path => (path, Read(path))));
+        .Concat(typeof(ManualFiles).Assembly.GetManifestResourceNames()
+            .Where(name => name.EndsWith(".md", StringComparison.Ordinal)).Select(name => (name[Prefix.Length..], Read(name))));
 
     /// <summary>Gets the path of a page from its name under /_emulator/docs.</summary>
     public static string PathOf(string name) => name is "" or Readme or "CHANGELOG.md" ? name : "docs/" + name;
@@ -31,9 +29,9 @@ internal static class ManualFiles
             ? TypedResults.Stream(content, type)
             : null;
 
-    private static string Read(string path)
+    private static string Read(string resource)
     {
-        using var reader = new StreamReader(typeof(ManualFiles).Assembly.GetManifestResourceStream(Prefix + path)!);
+        using var reader = new StreamReader(typeof(ManualFiles).Assembly.GetManifestResourceStream(resource)!);
         return reader.ReadToEnd();
     }
 }

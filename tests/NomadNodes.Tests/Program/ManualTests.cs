@@ -10,6 +10,13 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
 {
     private const string Start = "/_emulator/manual/";
 
+    // The manual leaves these subjects to pages that the navigation does not list.
+    private static readonly string[] LinkedPages =
+    [
+        .. new[] { "tools/rare-differences", "samples/Autoscaler/README", "fixtures/python/INTERNALS", "fixtures/javascript/INTERNALS" }
+            .Select(page => $"{Start}{page}.md"),
+    ];
+
     private readonly HttpClient _client = program.CreateDefaultClient();
 
     [Fact]
@@ -70,7 +77,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
         }
 
         List<string> dead = [];
-        foreach (var page in Pages().Append(Start))
+        foreach (var page in Pages().Concat(LinkedPages).Append(Start))
         {
             var html = (await GetAsync(page))!;
             var links = Links().Matches(html).Select(link => WebUtility.HtmlDecode(link.Groups[1].Value));
@@ -118,7 +125,7 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     [Fact]
     public async Task EveryTable_IsConverted()
     {
-        foreach (var page in Pages())
+        foreach (var page in Pages().Concat(LinkedPages))
         {
             Assert.DoesNotContain("|---", await _client.GetStringAsync(page), StringComparison.Ordinal);
         }
