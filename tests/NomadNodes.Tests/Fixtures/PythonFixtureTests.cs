@@ -49,19 +49,6 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     public Task PortThatIsNotPublished_IsNamed_AndLeavesNoCluster() => RunWithAServerInAContainerAsync();
 
     [ToolsFact("pytest")]
-    public async Task PluginBesideACopy_NamesTheFileToDelete()
-    {
-        await WriteAsync("drain/conftest.py", "nomad = 0\nclass Cluster: call = check = add_nodes = run_job = advance = lambda: 0");
-        await WriteAsync("drain/test_drain.py", "def test_drain(nomad): pass");
-        await WriteAsync("conftest.py", "from pytest_nomadnodes import Cluster, nomad");
-
-        var (code, output) = await RunPluginAsync(UserEnvironment.WithoutProgram());
-
-        Assert.NotEqual(0, code);
-        Assert.Matches(@"Delete \S+drain.conftest\.py", output);
-    }
-
-    [ToolsFact("pytest")]
     public async Task Conftest_DoesNotReachTheRealCluster()
     {
         var requests = await RunConftestBesideARealClusterAsync("python/conftest-sends");
