@@ -169,6 +169,13 @@ run docs/aspnet.md "$log_section" 3
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
 printed 'Passed SweepTests\.'
 printed 'Passed WatcherTests\.'
+# Both workers also survive a drain that waits ten minutes for batch work.
+long_drain='await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(10)));'
+long_drain+=' await nomad.Nodes.DrainAsync((await nomad.Jobs.AllocationsAsync("report"))[0].NodeID);'
+sed -i "/await using var service/i await nomad.Nodes.AddAsync(); $long_drain" Drainer.Tests/WatcherTests.cs
+sed -i "/await using var service/i await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1)); $long_drain" Drainer.Tests/PurgerTests.cs
+dotnet test Drainer.Tests --no-restore --filter 'WatcherTests|PurgerTests' >"$log"
+printed 'Passed: +2,'
 sed -i 's/wait=1m/wait=5m/' Watcher/Worker.cs
 ! dotnet test Drainer.Tests --no-restore --filter WatcherTests >"$log" || fail "a watch that outlasts its timeout passes"
 printed 'HttpClient.Timeout of 100 seconds'

@@ -72,6 +72,22 @@ public sealed class GuideTests
         .With("Autoscaler.cs", "FromMinutes(5)", "FromMinutes(10)")
         .With("AutoscalerTests.cs", "FromMinutes(10)", "FromMinutes(15)"));
 
+    /// <summary>The backup starts during the drain, and runs on the other node.</summary>
+    [Fact]
+    public Task Sweep_SurvivesALongDrain() => FollowAsync(Guide.RunsOf("sweep.md")[^1]
+        .With("BackupTests.cs", "using var http", """
+            var node = await nomad.Nodes.AddAsync();
+            await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(15)));
+            await nomad.Nodes.AddAsync();
+            await nomad.Nodes.DrainAsync(node.ID);
+            using var http
+            """)
+        .With("BackupTests.cs", "var backups", """
+            await nomad.Clock.RunForAsync(TimeSpan.FromMinutes(10));
+            Assert.NotNull((await nomad.Nodes.GetAsync(node.ID)).DrainStrategy);
+            var backups
+            """));
+
     internal static async Task FollowAsync(GuideRun run)
     {
         var test = Compile(run.Files).GetExportedTypes()

@@ -12,33 +12,10 @@ public sealed class OtherLanguagesTests
 {
     private const string Clone = "../nomadnodes/";
 
-    // A drain waits for the end of this batch work.
-    private const string LongTask = """{"Name": "t", "Driver": "docker", "Config": {"image": "report", "run_for": "10m"}}""";
-
     private static readonly string[] Readmes = ["README.md", "fixtures/python/README.md"];
 
     [ToolsFact("pytest")]
     public Task Python_FailsAndThenPasses() => FollowAsync("python.md", "pytest", "1 passed");
-
-    [ToolsFact("pytest")]
-    public Task Python_SurvivesALongDrain()
-    {
-        const string Spare = """nomad.add_nodes("new")""";
-        var run = Guide.RunsOf("python.md").First(run => run.Failure is null);
-        var batch = $$"""nomad.run_job("report", 1, Type="batch", TaskGroups=[{"Name": "g", "Tasks": [{{LongTask}}]}])""";
-        return FollowAsync([run.With("test_maintenance.py", Spare, $"{batch}; {Spare}")], "2 passed");
-    }
-
-    [NewGoFact]
-    public Task Go_SurvivesALongDrain()
-    {
-        const string Spare = """nomad.AddNodes(nil, "new")""";
-        var task = LongTask.Replace("{", "nomadtest.Object{", StringComparison.Ordinal);
-        var groups = $$"""[]any{nomadtest.Object{"Name": "g", "Tasks": []any{{{task}}} } }""";
-        var batch = $$"""nomad.RunJobWith("report", 1, nomadtest.Object{"Type": "batch", "TaskGroups": {{groups}} })""";
-        var run = Guide.RunsOf("go.md")[0].With("drain_test.go", Spare, $"{batch}; {Spare}");
-        return FollowAsync([run.With("drain_test.go", "10 * time.Minute", "15 * time.Minute")], "ok ");
-    }
 
     [ToolsFact("pytest")]
     public Task PythonProductionTest_Fails_IfThePolicyLacksAPermission() =>

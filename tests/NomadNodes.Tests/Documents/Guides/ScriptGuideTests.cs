@@ -44,10 +44,27 @@ public sealed class ScriptGuideTests : IDisposable
         var run = Guide.RunsOf("test-a-script.md").Single(run => run.Command.Contains(option, StringComparison.Ordinal));
         var script = Regex.Replace(run.Files["reboot.sh"], pattern, wrong);
 
-        return FollowAsync(new GuideRun(
-            "cp -R ../nomadnodes/samples/shell/fakes .\n" + run.Command.Replace(WholeSweep, "--Seed", StringComparison.Ordinal),
-            new Dictionary<string, string>(run.Files) { ["reboot.sh"] = script },
-            failure));
+        return FollowAsync(WithoutSweep(run).With("reboot.sh", run.Files["reboot.sh"], script) with { Failure = failure });
+    }
+
+    [ToolsFact("sh", "curl", "jq")]
+    public Task Script_SurvivesALongDrain()
+    {
+        const string Batch = """
+            "Jobs": [{
+              "ID": "report", "Type": "batch", "Constraints": [{ "LTarget": "${node.unique.name}", "Operand": "=", "RTarget": "web-1" }],
+              "TaskGroups": [{ "Name": "g", "Tasks": [{ "Name": "t", "Driver": "docker", "Config": { "run_for": "15m" } }] }]
+            },
+            """;
+        const string AssertALongDrain = """
+            curl -fsS "$NOMAD_ADDR/v1/nodes" |
+                jq -e 'any(.[].LastDrain | [.StartedAt, .UpdatedAt] | map(.[:19] + "Z" | fromdate); .[1] - .[0] >= 600)'
+            """;
+        var run = Runs.Single(run => run.Command.Contains("drained-without-force", StringComparison.Ordinal))
+            .With("cluster.json", "\"Jobs\": [", Batch)
+            .With("check.sh", "\ndone", $"\ndone\n{AssertALongDrain}");
+
+        return FollowAsync(WithoutSweep(run));
     }
 
     [ToolsFact(Needs.AllLoopbackAddresses, "sh", "curl", "jq")]
@@ -81,6 +98,11 @@ public sealed class ScriptGuideTests : IDisposable
         var guide = Guide.RunsOf("test-a-script.md");
         return [.. guide, .. Guide.RunsOf("sweep-reference.md", guide[^1].Files)];
     }
+
+    private static GuideRun WithoutSweep(GuideRun run) => run with
+    {
+        Command = "cp -R ../nomadnodes/samples/shell/fakes .\n" + run.Command.Replace(WholeSweep, "--Seed", StringComparison.Ordinal),
+    };
 
     private static GuideRun InParallel(GuideRun run) =>
         run with { Command = run.Command.Replace(WholeSweep, $"--parallel 3 {WholeSweep}", StringComparison.Ordinal) };
