@@ -42,14 +42,16 @@ withPage("each shortage has its own row, whatever the count is afterwards", asyn
   await main(page).getByRole("row", { name: "prod/example" }).getByText("Not placed: no eligible node").waitFor();
 });
 
-withPage("a short outage is shown in red, before the longer dips of a drain", async (page, server) => {
+withPage("a short outage is shown in red, before longer dips and those of a single allocation", async (page, server) => {
   const send = async (...request) => {
     await server.send(...request);
     await server.send("POST", "/_emulator/clock/advance", { By: "20m" });
   };
   await send("POST", "/_emulator/reset", { Seed: "empty" });
   await send("POST", "/_emulator/nodes/scale", { Count: 1 });
-  await send("PUT", "/v1/jobs", { Job: { ID: "web", TaskGroups: [{ Name: "g", Count: 6, Tasks: [{ Name: "t", Driver: "docker" }] }] } });
+  for (const [ID, Count] of [["web", 6], ["single", 1]]) {
+    await send("PUT", "/v1/jobs", { Job: { ID, TaskGroups: [{ Name: "g", Count, Tasks: [{ Name: "t", Driver: "docker" }] }] } });
+  }
   await send("POST", "/_emulator/nodes/scale", { Count: 2 });
   const [{ NodeID }] = await server.send("GET", "/v1/job/web/allocations");
   await send("PUT", `/v1/node/${NodeID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
@@ -58,8 +60,9 @@ withPage("a short outage is shown in red, before the longer dips of a drain", as
   await send("PUT", `/_emulator/node/${other.ID}/status`, { Status: "down" });
   await visit(page, server, "history");
 
-  const rows = main(page).getByRole("row", { name: "web" });
+  const rows = main(page).getByRole("row");
   assert.equal(await rows.first().locator(".failed").innerText(), "as few as 0 of 6");
+  assert.equal(await rows.filter({ hasText: "as few as 0 of 1" }).count(), 2);
   assert.equal(await rows.filter({ hasText: "as few as 5 of 6" }).count(), 3);
 });
 

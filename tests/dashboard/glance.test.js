@@ -35,7 +35,8 @@ withPage("the history shows drains, their cause, and the groups that fell short"
   await main(page).getByText("At most 1 node drained at once.").waitFor();
   const running = (await server.send("GET", "/v1/job/web/allocations")).find(alloc => alloc.ClientStatus === "running");
   await server.send("PUT", `/_emulator/node/${running.NodeID}/client`, { Step: "set", Job: "web", ClientStatus: "failed" });
-  await main(page).getByRole("row", { name: "web" }).getByText(/as few as [01] of 2/).first().waitFor();
+  await server.send("POST", "/_emulator/clock/advance", { By: "1s" });
+  await main(page).getByRole("row", { name: "web" }).getByText("1s below", { exact: true }).waitFor();
   const changes = (await page.locator(".timeline li > span").allInnerTexts()).map(text => text.replace(/\s+/g, " "));
   assert.equal(changes[0], `${NodeName} drain completed by the cluster`);
   assert.ok(changes.includes(`${NodeName} drain started PUT /v1/node/${NodeID}/drain`), changes.join("\n"));

@@ -96,7 +96,7 @@ internal sealed class GroupHistory(GroupKey key)
             return;
         }
 
-        Shortages.End(time, before);
+        Shortages.End(time, Count, before);
         // Only a service has a fixed count. For other jobs, the count falls with each allocation that ends, so the missing allocations are
         // kept.
         if (Desired is not null)
@@ -114,7 +114,7 @@ internal sealed class GroupHistory(GroupKey key)
         (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(before.End), null, 0, 0, 0);
         (IsWatched, IsInJob, Desired, Limit, LastNode) = (false, false, null, 0, "");
         _lost.Clear();
-        Shortages.End(before.End, before.State);
+        Shortages.End(before.End, count: 0, before.State);
         Shortages.ForgetMissing();
     }
 

@@ -67,22 +67,22 @@ internal sealed class GroupShortages(GroupKey key)
     }
 
     /// <summary>Ends the present shortage, if there is one.</summary>
-    public void End(DateTimeOffset time, Snapshot before) => (_ended, _open, PlacedOn) = (Worst(time, before), null, null);
+    /// <remarks>If the group has recovered without a lower count, its blocked evaluation was for other allocations.</remarks>
+    public void End(DateTimeOffset time, int count, Snapshot before) =>
+        (_ended, _open, PlacedOn) = (_open is null ? _ended : Worst(time, count < _open.Count ? before : null), null, null);
 
     public void ForgetMissing() => _missing.Clear();
 
-    /// <summary>Gets the longest shortages and the deepest one, including the present one.</summary>
-    /// <param name="state">The last state of the present shortage, which says why allocations have no node.</param>
-    public List<Shortage> Worst(DateTimeOffset now, Snapshot state) => _open is null
-        ? _ended
-        : WorstOf([.. _ended, _open.Until(now) with { Unplaced = _open.Unplaced ?? UnplacedIn(state) }]);
-
-    // An outage can be shorter than the usual dips of a drain.
-    private static List<Shortage> WorstOf(List<Shortage> all) =>
-    [
-        .. all.Where(one => one.Length > TimeSpan.Zero).OrderByDescending(one => one.Length).Take(MaxLongest)
-            .Union(all.OrderBy(one => one.Lowest).ThenByDescending(one => one.Length).Take(1)),
-    ];
+    /// <summary>Gets the longest shortages, and the deepest one, because an outage can be shorter than the dips of a drain.</summary>
+    /// <param name="state">The last state of the present shortage, which says why allocations have no node, or null.</param>
+    public List<Shortage> Worst(DateTimeOffset now, Snapshot? state)
+    {
+        var length = now > _open?.Start ? now - _open.Start : TimeSpan.Zero;
+        var unplaced = _open?.Unplaced ?? (_open is null || state is null ? null : UnplacedIn(state));
+        var all = _open is null ? _ended : [.. _ended, _open with { Length = length, Unplaced = unplaced }];
+        var longest = all.Where(one => one.Length > TimeSpan.Zero).OrderByDescending(one => one.Length).Take(MaxLongest);
+        return [.. longest.Union(all.OrderBy(one => one.Lowest).ThenByDescending(one => one.Length).Take(1))];
+    }
 
     private static List<HistoryChange> Merge(IEnumerable<HistoryChange> causes) =>
         [.. causes.Distinct().OrderBy(change => change.Index).Take(MaxCauses)];
@@ -108,8 +108,5 @@ internal sealed record Shortage(ulong Index, DateTimeOffset Start, int Lowest, i
     /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
     internal string? JoinedNode { get; init; }
 
-    internal TimeSpan Length { get; private init; }
-
-    // A restore can set a manual clock back.
-    internal Shortage Until(DateTimeOffset end) => this with { Length = end > Start ? end - Start : TimeSpan.Zero };
+    internal TimeSpan Length { get; init; }
 }

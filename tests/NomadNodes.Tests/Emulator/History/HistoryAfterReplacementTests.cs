@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Support;
 
@@ -83,6 +84,25 @@ public sealed class HistoryAfterReplacementTests : IAsyncLifetime
         var shortage = Assert.Single((await GroupAsync("web")).GetProperty("Shortages").EnumerateArray());
         Assert.Equal((1, 3), (shortage.GetProperty("Lowest").GetInt32(), shortage.GetProperty("Count").GetInt32()));
         Assert.Contains("distinct_hosts", shortage.GetProperty("Unplaced").GetString(), StringComparison.Ordinal);
+    }
+
+    /// <summary>The canary finds no node, but the missing allocation needs none.</summary>
+    [Fact]
+    public async Task Shortage_GetsNoReasonFromOtherAllocations_IfItsAllocationRunsAgain()
+    {
+        await RegisterAsync("web", count: 3);
+        await AdvanceAsync("1m");
+        var job = JsonNode.Parse((await _server.SendOkAsync("GET", "/v1/job/web")).GetRawText())!;
+        job["TaskGroups"]![0]!["Update"]!["Canary"] = 1;
+        job["TaskGroups"]![0]!["Tasks"]![0]!["Env"] = new JsonObject { ["VERSION"] = "2" };
+        await _server.SendOkAsync("PUT", "/v1/jobs", new JsonObject { ["Job"] = job }.ToJsonString());
+        Assert.NotEmpty((await _server.SendOkAsync("GET", "/v1/evaluations?status=blocked")).EnumerateArray());
+
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{_nodes[0]}/reboot", """{"JoinAfter": "5s"}""");
+        await AdvanceAsync("1m");
+
+        var shortage = Assert.Single((await GroupAsync("web")).GetProperty("Shortages").EnumerateArray());
+        Assert.Null(shortage.GetProperty("Unplaced").GetString());
     }
 
     [Theory]

@@ -175,14 +175,16 @@ function drainChart(all) {
         dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
 }
 
-/** Outages come first, however short they were. @param {Group[]} groups @returns {unknown} */
+/** @param {Group[]} groups @returns {unknown} */
 function shortages(groups) {
+  /** These come first, however short they were. Each drain briefly stops a group of one. @param {Shortage} one */
+  const isSevere = one => Number(one.Unplaced !== null || (one.Lowest === 0 && one.Count > 1));
   const rows = groups.flatMap(group => group.Shortages.map(one => ({ ...group, ...one, seconds: (nanoseconds(one.Duration) ?? 0) / 1e9 })));
   return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the worst times of each</small></h2>
-    <table>${rows.sort((a, b) => Math.sign(a.Lowest) - Math.sign(b.Lowest) || b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
+    <table>${rows.sort((a, b) => isSevere(b) - isSevere(a) || b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
       <td class="wide">${jobName({ Namespace: row.Namespace, ID: row.JobID })} <small>${row.TaskGroup}, from ${dateText(new Date(row.Start))}</small>
         <div class="hint">${listText(row.Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`), mostNames)}</div>
         ${row.Unplaced && html`<div class="failed">Not placed: ${row.Unplaced}</div>`}</td>
-      <td class="${row.Lowest === 0 && "failed"}">as few as ${row.Lowest} of ${row.Count}</td><td>${durationText(row.seconds)} below</td></tr>`)}</table>
+      <td><div class="${row.Lowest === 0 && "failed"}">as few as ${row.Lowest} of ${row.Count}</div><div>${durationText(row.seconds)} below</div></td></tr>`)}</table>
     ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "further time")} not shown.</p>`}</section>`;
 }
