@@ -39,21 +39,16 @@ internal sealed class RequestJournal(int capacity, TimeProvider time) : IStatefu
     /// <summary>Gets whether a reader has waited since the last change.</summary>
     public bool HasWaiters => Volatile.Read(ref _change) is not null;
 
-    /// <summary>Returns an entry that readers see after <see cref="JournalEntry.Publish"/>, or null if the journal is disabled.</summary>
+    /// <summary>Returns an entry that readers see after <see cref="JournalEntry.Publish"/>. The journal must be enabled.</summary>
     /// <param name="context">The request, which has just arrived.</param>
     /// <param name="target">The raw request target.</param>
     /// <param name="token">The accessor ID of the token, or an empty string.</param>
     /// <param name="fault">The name of the fault rule that applies, or null.</param>
     /// <param name="clusterTime">The time on the cluster's clock.</param>
     /// <param name="route">The route of the target.</param>
-    public JournalEntry? CreateEntry(
+    public JournalEntry CreateEntry(
         HttpContext context, string target, string token, string? fault = null, DateTimeOffset clusterTime = default, string route = "")
     {
-        if (capacity == 0)
-        {
-            return null;
-        }
-
         var shown = SecretQuery.Redact(target.Length > LongestTarget ? target[..LongestTarget] : target);
         var request = new ArrivedRequest(
             time.GetTimestamp(), context.Request.Method, shown, RequestHeaders.Copy(context.Request.Headers, token), token)

@@ -25,7 +25,7 @@ internal sealed class RequestRecorder(
 {
     private const int LongestCause = 512;
 
-    /// <inheritdoc cref="RequestJournal.CreateEntry"/>
+    /// <summary>Returns the unpublished entry of a client's request, or null if the journal is disabled.</summary>
     public JournalEntry? CreateEntry(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
     {
         var entry = journal.Capacity == 0 ? null : journal.CreateEntry(

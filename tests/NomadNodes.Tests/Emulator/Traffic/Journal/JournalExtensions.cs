@@ -5,11 +5,11 @@ namespace NomadNodes.Tests.Emulator;
 
 internal static class JournalExtensions
 {
-    /// <summary>Adds a request that has just arrived. Returns null if the journal is disabled.</summary>
-    public static JournalEntry? Begin(this RequestJournal journal, HttpContext context, string target, string token)
+    /// <summary>Adds a request that has just arrived.</summary>
+    public static JournalEntry Begin(this RequestJournal journal, HttpContext context, string target, string token)
     {
         var entry = journal.CreateEntry(context, target, token);
-        entry?.Publish();
+        entry.Publish();
         return entry;
     }
 }

@@ -17,7 +17,7 @@ public sealed class JournalQueryTests
         journal.Begin(Requests.Get("/v1/other"), "/v1/other", "");
         var context = Requests.Get("/v1/node/n1/drain?index=5");
         context.Request.Method = "PUT";
-        _entry = journal.Begin(context, "/v1/node/n1/drain?index=5", Token)!;
+        _entry = journal.Begin(context, "/v1/node/n1/drain?index=5", Token);
         _entry.Take("""{"Node": {"ID": "n1"}, "Count": 3} and what no client would read"""u8.ToArray());
         _entry.Respond();
     }
@@ -61,7 +61,7 @@ public sealed class JournalQueryTests
     public void Query_FindsNothing_IfTheBodyIsNoGoodJson(string body)
     {
         var journal = new RequestJournal(1, TimeProvider.System);
-        var entry = journal.Begin(Requests.Get("/"), "/", "")!;
+        var entry = journal.Begin(Requests.Get("/"), "/", "");
         entry.Take(Encoding.UTF8.GetBytes(body));
 
         Assert.False(Parse("pointer=/a equals=x").Matches(entry));

@@ -54,7 +54,7 @@ public sealed class JournalSizeTests
 
     private static List<JournalEntry> Add(RequestJournal journal, int count, int size)
     {
-        List<JournalEntry> entries = [.. Enumerable.Range(0, count).Select(_ => journal.Begin(Requests.Get("/v1/jobs"), "/v1/jobs", "")!)];
+        List<JournalEntry> entries = [.. Enumerable.Range(0, count).Select(_ => journal.Begin(Requests.Get("/v1/jobs"), "/v1/jobs", ""))];
         entries.ForEach(entry => entry.Take(Body.AsMemory(0, size)));
         return entries;
     }

@@ -92,7 +92,7 @@ public sealed class MissingEvidenceTests
         var journal = new RequestJournal(1, TimeProvider.System);
         for (var i = 0; i < 5000; i++)
         {
-            journal.Begin(Requests.Get("/"), $"/v1/node/{i}", "")!.End();
+            journal.Begin(Requests.Get("/"), $"/v1/node/{i}", "").End();
         }
 
         Assert.Null(journal.FindDropped(new JournalQuery { Path = new PathPattern("/v1/jobs") }));
@@ -132,7 +132,7 @@ public sealed class MissingEvidenceTests
         var journal = new RequestJournal(1, TimeProvider.System);
         for (var i = 0; i < 50; i++)
         {
-            journal.Begin(Requests.Get($"/v1/nodes?p{i}=1"), $"/v1/nodes?p{i}=1", "")!.End();
+            journal.Begin(Requests.Get($"/v1/nodes?p{i}=1"), $"/v1/nodes?p{i}=1", "").End();
         }
 
         Assert.All(

@@ -35,7 +35,7 @@ public sealed class RequestJournalTests
     [Fact]
     public void Request_IsNotListed_UntilItIsPublished()
     {
-        var entry = _journal.CreateEntry(Requests.Get("/v1/nodes"), "/v1/nodes", "")!;
+        var entry = _journal.CreateEntry(Requests.Get("/v1/nodes"), "/v1/nodes", "");
         Assert.Empty(_journal.Read(All).Entries);
 
         entry.Publish();
@@ -114,15 +114,6 @@ public sealed class RequestJournalTests
 
         Assert.Equal((0, 5, 0), (cleared.Entries.Count, cleared.Last, cleared.Dropped));
         Assert.Equal([6], _journal.Read(All).Entries.Select(entry => entry.Sequence));
-    }
-
-    [Fact]
-    public void Journal_KeepsNothing_IfItHasNoCapacity()
-    {
-        var off = new RequestJournal(0, _time);
-
-        Assert.Null(off.Begin(Requests.Get("/v1/nodes"), "/v1/nodes", ""));
-        Assert.Empty(off.Read(All).Entries);
     }
 
     [Fact]
@@ -224,7 +215,7 @@ public sealed class RequestJournalTests
         {
             for (var i = 0; i < 1000; i++)
             {
-                journal.Begin(Requests.Get("/v1/nodes"), "/v1/nodes", "")!.End();
+                journal.Begin(Requests.Get("/v1/nodes"), "/v1/nodes", "").End();
             }
         })));
 
@@ -251,7 +242,7 @@ public sealed class RequestJournalTests
         {
             for (var i = 0; i < times; i++)
             {
-                journal.Begin(context, Target, "")!.End();
+                journal.Begin(context, Target, "").End();
             }
         }
     }
@@ -270,6 +261,6 @@ public sealed class RequestJournalTests
     private (JournalEntry Entry, HttpContext Context) Begin(string target)
     {
         var context = Requests.Get(target);
-        return (_journal.Begin(context, target, "")!, context);
+        return (_journal.Begin(context, target, ""), context);
     }
 }
