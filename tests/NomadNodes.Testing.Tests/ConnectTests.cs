@@ -66,6 +66,7 @@ public sealed class ConnectTests
         await using var ofCurrent = NomadServer.Connect(current.Address);
 
         await ofCurrent.Warnings.ShouldBeEmptyAsync();
+        await ofOld.Warnings.ShouldBeEmptyAsync(hints: false);
         var error = await Assert.ThrowsAsync<NotSupportedException>(() => ofOld.Warnings.ShouldBeEmptyAsync());
 
         Assert.Equal("NomadNodes 0.19.0 lacks some hints. Upgrade the server to 0.20 or later.", error.Message);

@@ -29,6 +29,7 @@ public sealed class WarningsHandle
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
+    /// <exception cref="NotSupportedException">The server is so old that it lacks some hints.</exception>
     public Task ShouldBeEmptyAsync(IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
         ShouldBeEmptyAsync(hints: true, allow, cancellationToken);
 
@@ -42,8 +43,8 @@ public sealed class WarningsHandle
     public async Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default)
     {
         _link.Sweep?.Warnings.Skip(_link);
-        var version = _link.Target.IsInProcess ? null : (await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken)).Version;
-        if (Version.TryParse(version, out var number) && number < OldestServer)
+        var status = hints && !_link.Target.IsInProcess ? await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken) : null;
+        if (Version.TryParse(status?.Version, out var version) && version < OldestServer)
         {
             throw new NotSupportedException($"NomadNodes {version} lacks some hints. Upgrade the server to {OldestServer} or later.");
         }
