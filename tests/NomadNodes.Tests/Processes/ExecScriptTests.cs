@@ -22,7 +22,7 @@ public sealed class ExecScriptTests : IDisposable
     [InlineData(1, "sleep 1m")]
     [InlineData(1, "curl -s $NOMAD_ADDR/_emulator/warnings/check")]
     [InlineData(1, "send v1/nodes -H 'X-Emulator-Unseen: 1'")]
-    [InlineData(1, """boot -d '{"ByService": false}'""")]
+    [InlineData(1, "send v1/job/web -X DELETE -H 'X-Emulator-Unseen: 1'")]
     [InlineData(1, "send v1/nodez; true")]
     [InlineData(7, "exit 7")]
     public async Task ScriptWithoutARequest_Fails(int code, string script) => Assert.Contains(
@@ -37,8 +37,8 @@ public sealed class ExecScriptTests : IDisposable
             "The script exited with 0, but terminated a machine or purged a node that ran jobs",
             await _scripts.RunAsync(1, "boot"),
             StringComparison.Ordinal);
-        await _scripts.RunAsync(0, "drains; boot", "--allow", "removed-while-running");
-        await _scripts.RunAsync(0, """drains; boot -d '{"ByService": false}'""", "--strict");
+        await _scripts.RunAsync(0, "boot", "--allow", "removed-while-running");
+        await _scripts.RunAsync(0, """boot -d '{"ByService": false}'""", "--strict");
     }
 
     [ToolsFact("sh", "curl")]
