@@ -67,7 +67,7 @@ internal sealed class GroupShortages(GroupKey key)
     }
 
     /// <summary>Ends the present shortage, if there is one.</summary>
-    /// <remarks>If the group has recovered without a lower count, its blocked evaluation was for other allocations.</remarks>
+    /// <remarks>A blocked evaluation explains the shortage only if a lower count ends it. Otherwise, it can be for a canary.</remarks>
     public void End(DateTimeOffset time, int count, Snapshot before) =>
         (_ended, _open, PlacedOn) = (_open is null ? _ended : Worst(time, count < _open.Count ? before : null), null, null);
 

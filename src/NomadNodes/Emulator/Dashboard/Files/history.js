@@ -177,7 +177,7 @@ function drainChart(all) {
 
 /** @param {Group[]} groups @returns {unknown} */
 function shortages(groups) {
-  /** These come first, however short they were. Each drain briefly stops a group of one. @param {Shortage} one */
+  /** A group of one allocation is briefly down in every drain, so that is not severe. @param {Shortage} one */
   const isSevere = one => Number(one.Unplaced !== null || (one.Lowest === 0 && one.Count > 1));
   const rows = groups.flatMap(group => group.Shortages.map(one => ({ ...group, ...one, seconds: (nanoseconds(one.Duration) ?? 0) / 1e9 })));
   return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the worst times of each</small></h2>
