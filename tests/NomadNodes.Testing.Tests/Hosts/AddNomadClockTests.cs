@@ -91,7 +91,7 @@ public sealed class AddNomadClockTests
 
         var error = Assert.Throws<InvalidOperationException>(services.GetService<IHttpClientFactory>);
 
-        Assert.Contains("AddHttpClient", error.Message, StringComparison.Ordinal);
+        Assert.Contains("If the factory is optional, call AddHttpClient only in the test.", error.Message, StringComparison.Ordinal);
     }
 
     private static Task<NomadServer> StartAsync() => NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);

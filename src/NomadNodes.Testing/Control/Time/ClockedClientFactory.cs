@@ -12,6 +12,10 @@ internal sealed class ClockedClientFactory(
     IHttpMessageHandlerFactory handlers, IOptionsMonitor<HttpClientFactoryOptions> options, Uri address, TimeProvider time)
     : IHttpClientFactory
 {
+    private const string MissingFactory =
+        "The service has asked for an IHttpClientFactory, but AddHttpClient was not called. If the service needs the factory, it must call "
+        + "that method in production, too. If the factory is optional, call AddHttpClient only in the test.";
+
     /// <summary>
     /// Replaces the framework's factory, also if <c>AddHttpClient</c> is called later: that method keeps a registered factory. A factory
     /// that the service or the test has written stays.
@@ -22,7 +26,7 @@ internal sealed class ClockedClientFactory(
         if (registered is null)
         {
             services.AddSingleton(provider => provider.GetService<IHttpMessageHandlerFactory>() is null
-                ? throw new InvalidOperationException("The service needs an IHttpClientFactory, but has not called AddHttpClient.")
+                ? throw new InvalidOperationException(MissingFactory)
                 : Create(provider));
         }
         else if (registered is { Lifetime: ServiceLifetime.Singleton, ImplementationFactory: { } create })
