@@ -13,11 +13,10 @@ public static class WebApplicationFactoryExtensions
     /// <summary>
     /// Creates a factory whose service uses a Nomad server. The service gets <see cref="NomadServer.EnvironmentVariables"/>, such as
     /// NOMAD_ADDR, as configuration values. If the server was started with a <see cref="TimeProvider"/>, the service gets the same one.
-    /// Its requests to the address in the environment variable NOMAD_ADDR fail: see <see cref="NomadServer.RefuseInheritedAddress"/>.
+    /// Its requests to a Nomad that can be real fail: see <see cref="NomadServer.RefuseInheritedAddress"/>.
     /// </summary>
     /// <remarks>
-    /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,
-    /// which can be a real one. For such a service, also call
+    /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. For such a service, also call
     /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.EnvironmentVariables["NOMAD_ADDR"]))</c>.
     /// </remarks>
     /// <param name="factory">The factory of the service.</param>
@@ -32,15 +31,15 @@ public static class WebApplicationFactoryExtensions
     /// <see cref="NomadServer.EnvironmentVariables"/>, such as NOMAD_ADDR, as configuration values.
     /// </summary>
     /// <remarks>
-    /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. It reaches the Nomad at its default address,
-    /// which can be a real one. For such a service, also call
+    /// A service that binds its own key, such as <c>Nomad:Address</c>, ignores these values. For such a service, also call
     /// <c>WithWebHostBuilder(host => host.UseSetting("Nomad:Address", nomad.EnvironmentVariables["NOMAD_ADDR"]))</c>.
     /// </remarks>
     /// <param name="factory">The factory of the service.</param>
     /// <param name="nomad">The server.</param>
     /// <param name="useClock">
     /// Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider, and the timeouts of its blocking queries
-    /// follow that clock, as with <see cref="ServiceCollectionExtensions.AddNomadClock"/>.
+    /// follow that clock. While the service starts, a manual clock then follows real time. See
+    /// <see cref="ServiceCollectionExtensions.AddNomadClock(IServiceCollection, NomadServer)"/>.
     /// </param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
     public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
@@ -60,10 +59,8 @@ public static class WebApplicationFactoryExtensions
             builder.ConfigureServices(EmptyApplication.AddTo);
 
             // The service's entry point and its workers inherit this execution context.
-            if (nomad.RefuseInheritedAddress())
-            {
-                builder.ConfigureTestServices(services => GuardedHost.AddTo(services, nomad));
-            }
+            nomad.RefuseInheritedAddress();
+            builder.ConfigureTestServices(services => GuardedHost.AddTo(services, nomad));
 
             foreach (var (name, value) in nomad.EnvironmentVariables)
             {
@@ -90,7 +87,7 @@ public static class WebApplicationFactoryExtensions
     private static void AddClock(IServiceCollection services, NomadServer nomad)
     {
         var hasFactory = services.Any(service => service.ServiceType == typeof(IHttpClientFactory) && !service.IsKeyedService);
-        services.AddNomadClock(nomad);
+        services.AddNomadClock(nomad, startsWhenBuilt: true);
         if (!hasFactory)
         {
             services.RemoveAll<IHttpClientFactory>();

@@ -12,18 +12,35 @@ public static class ServiceCollectionExtensions
     /// shorter than <c>wait</c> + <c>wait</c>/16. For all other requests, it measures only real time.
     /// </summary>
     /// <remarks>
-    /// You can call this method before or after <c>AddHttpClient</c>. Without that call, a request for the factory throws an exception.
-    /// If the service registers a <see cref="TimeProvider"/> with <c>AddSingleton</c>, call this method afterwards, because the last
-    /// registration wins.
+    /// <para>
+    /// While the host starts, a manual clock follows real time in steps of five seconds. So a start that waits for the clock ends, and a
+    /// slow one moves the clock only by its own length. The host also gets the guard of <see cref="NomadServer.RefuseInheritedAddress"/>.
+    /// </para>
+    /// <para>
+    /// You can call this method before or after <c>AddHttpClient</c>. Without that call, a request for the factory throws an exception,
+    /// also if the factory is optional for the service. If the service registers a <see cref="TimeProvider"/> with <c>AddSingleton</c>,
+    /// call this method afterwards, because the last registration wins.
+    /// </para>
     /// </remarks>
     /// <param name="services">The services of the host.</param>
     /// <param name="nomad">The server.</param>
-    public static IServiceCollection AddNomadClock(this IServiceCollection services, NomadServer nomad)
+    public static IServiceCollection AddNomadClock(this IServiceCollection services, NomadServer nomad) =>
+        services.AddNomadClock(nomad, startsWhenBuilt: false);
+
+    /// <inheritdoc cref="AddNomadClock(IServiceCollection, NomadServer)"/>
+    /// <param name="services">The services of the host.</param>
+    /// <param name="nomad">The server.</param>
+    /// <param name="startsWhenBuilt">
+    /// Whether the service's entry point builds the host and then runs it, as under <c>WithNomad</c>. Its code between <c>Build</c> and
+    /// <c>Run</c> is then a part of the start.
+    /// </param>
+    public static IServiceCollection AddNomadClock(this IServiceCollection services, NomadServer nomad, bool startsWhenBuilt)
     {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(nomad);
         var time = nomad.Clock.Provider;
         ClockedClientFactory.AddTo(services, nomad.Address, time);
+        ClockedHost.AddTo(services, nomad.Link, startsWhenBuilt);
         return services.AddSingleton(time);
     }
 }

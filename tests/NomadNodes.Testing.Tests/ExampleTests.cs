@@ -232,7 +232,7 @@ public sealed partial class ExampleTests
         using var host = builder.Build();
         try
         {
-            await nomad.Clock.RunAsync(host.StartAsync());
+            await host.StartAsync();
             await nomad.Clock.RunForAsync(host, TimeSpan.FromMinutes(10));
             await nomad.Warnings.ShouldBeEmptyAsync();
         }

@@ -173,6 +173,10 @@ public sealed class ClockHandle
     /// <c>StartAsync</c> of one does nothing. <c>ShutdownTimeout</c> measures real time, so a background service that ignores the shutdown
     /// can continue for much longer on the cluster's clock.
     /// </para>
+    /// <para>
+    /// A worker gets up to ten seconds of real time after the start for its first request or timer, before the clock advances. After the
+    /// run, the framework reports a worker that fails: <c>StopAsync</c> throws its exception.
+    /// </para>
     /// <para>These cases differ from <c>IHost.RunAsync</c>:</para>
     /// <list type="bullet">
     /// <item>

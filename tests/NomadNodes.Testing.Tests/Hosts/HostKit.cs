@@ -84,30 +84,30 @@ internal static class HostKit
             }
         }
 
-        // With Only, a sweep makes one run. No request reaches this point, so the run gets no failure.
-        async Task InSweepAsync()
+        Task InSweepAsync() => RunOnceInASweepAsync(async run =>
         {
             try
             {
-                await NomadSweep.RunAsync(
-                    async run =>
-                    {
-                        try
-                        {
-                            run.StartService(() => build(run.Nomad));
-                            await run.Nomad.Clock.RunAsync(run.Service, atMost);
-                        }
-                        finally
-                        {
-                            atEnd?.Invoke();
-                        }
-                    },
-                    o => o.Only = "GET /v1/jobs#1:error");
+                run.StartService(() => build(run.Nomad));
+                await run.Nomad.Clock.RunAsync(run.Service, atMost);
             }
-            catch (NomadAssertionException report) when (report.InnerException is null && report.Message.Contains("1 not reached"))
+            finally
             {
-                // The run has ended without an exception.
+                atEnd?.Invoke();
             }
+        });
+    }
+
+    /// <summary>With <c>Only</c>, a sweep makes one run. No request reaches its point, so the run gets no failure.</summary>
+    public static async Task RunOnceInASweepAsync(Func<SweepRun, Task> test)
+    {
+        try
+        {
+            await NomadSweep.RunAsync(test, o => o.Only = "GET /v1/jobs#1:error");
+        }
+        catch (NomadAssertionException report) when (report.InnerException is null && report.Message.Contains("1 not reached"))
+        {
+            // The run has ended without an exception.
         }
     }
 

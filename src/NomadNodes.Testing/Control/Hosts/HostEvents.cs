@@ -19,6 +19,8 @@ internal sealed class HostEvents(LoggerFilterOptions? filters) : ILoggerProvider
     /// <summary>Gets the number of calls of the host's <c>StopAsync</c>.</summary>
     public int Stops => Volatile.Read(ref _stops);
 
+    public bool HasSeenAFailedWorker => _hasSeenAFailedWorker;
+
     /// <summary>Gets whether the log shows that the host has found no failure of a worker since its start.</summary>
     public bool ClearsTheWorkers => _hasSeenTheStart && !_hasSeenAFailedWorker;
 

@@ -18,7 +18,22 @@ internal static class HostRun
     public static async Task RunAsync(ServerLink link, ServiceHost host, Task work, RunGoal goal, CancellationToken cancellationToken)
     {
         link.Hosts.Add(host);
-        await SupervisedRun.RunAsync(link, work, goal with { Host = host }, cancellationIsFailure: true, cancellationToken);
+        host.AddTo(link.NewHosts);
+        try
+        {
+            await SupervisedRun.RunAsync(link, work, goal with { Host = host }, cancellationIsFailure: true, cancellationToken);
+        }
+        finally
+        {
+            await host.EndRunAsync();
+        }
+
+        // A worker can fail after the last step, and before the framework is in charge again.
+        if (host.FailedWorker is { } worker)
+        {
+            await SupervisedRun.ThrowFailureAsync(link, worker, cancellationToken);
+        }
+
         // A host can outlive its workers, and fail in a later stop.
         if (host.StopFailure is { } failure)
         {

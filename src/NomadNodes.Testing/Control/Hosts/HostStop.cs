@@ -49,7 +49,7 @@ internal sealed class HostStop
     public bool IsStartedHere { get; set; }
 
     /// <summary>Gets or sets what keeps the stop and the disposal from the cluster of the shell, or null.</summary>
-    public InheritedAddressGuard? Guard { get; set; }
+    public AddressGuard? Guard { get; set; }
 
     /// <summary>Gets or sets whether the program's entry point runs the host, as in a WebApplicationFactory.</summary>
     public bool HasEntryPoint { get; set; }

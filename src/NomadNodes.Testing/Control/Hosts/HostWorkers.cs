@@ -11,26 +11,25 @@ namespace NomadNodes.Testing.Control;
 internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime, HostOptions options, HostEvents events)
 {
     private readonly Lock _lock = new();
+    private readonly HostedServices _services = new(host);
     private readonly Dictionary<Task, Task> _verdicts = [];
     private readonly ConcurrentQueue<Task> _returned = [];
     private readonly TaskCompletionSource<Task> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly bool _stopsTheHost = options.BackgroundServiceExceptionBehavior is BackgroundServiceExceptionBehavior.StopHost;
-    private volatile IHostedService[]? _services;
     private volatile bool _isInChargeSinceTheStart;
+    private volatile bool _isHandedBack;
 
     /// <summary>Gets a task whose result is the first worker that has failed.</summary>
     public Task<Task> Failed => _failed.Task;
 
-    /// <summary>Gets the workers that have been started. The framework skips one whose <c>StartAsync</c> does nothing, too.</summary>
-    public IEnumerable<BackgroundService> Started => All.Where(worker => worker.ExecuteTask is not null);
+    /// <inheritdoc cref="HostedServices.StartedWorkers"/>
+    public IEnumerable<BackgroundService> Started => _services.StartedWorkers;
 
     /// <summary>Gets the workers that have returned by themselves, and not because the host was stopped or disposed.</summary>
     public IEnumerable<BackgroundService> Returned => Started.Where(worker => _returned.Contains(worker.ExecuteTask));
 
     /// <summary>Gets whether the user has added a hosted service that is no worker.</summary>
-    public bool HasOtherServices => _services?.Any(IsOtherServiceOfUser) is true;
-
-    private IEnumerable<BackgroundService> All => _services?.OfType<BackgroundService>() ?? [];
+    public bool HasOtherServices => _services.OtherServices > 0;
 
     /// <summary>
     /// Stops the host after the failure of a worker in place of the framework. After the framework's stop, a worker that a timeout has
@@ -40,30 +39,42 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
     public void TakeCharge(bool isBeforeTheStart = false)
     {
         options.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
+        _isHandedBack = false;
         if (isBeforeTheStart)
         {
             _isInChargeSinceTheStart = true;
         }
     }
 
+    /// <summary>Lets the framework report a later failure, which it throws from the stop of the host.</summary>
+    public void HandBack()
+    {
+        // The framework may have yet to see a failure that the run reports, and would then throw it a second time.
+        if (_stopsTheHost && !Failed.IsCompleted)
+        {
+            _isHandedBack = true;
+            options.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.StopHost;
+        }
+    }
+
     /// <summary>Finds a worker that the host has yet to start, or that it starts as another instance.</summary>
     public BackgroundService? FindUnstarted()
     {
-        _services ??= FindServices();
-        var idle = All.Where(worker => worker.ExecuteTask is null).ToList();
+        _services.Resolve();
+        var idle = _services.Workers.Where(worker => worker.ExecuteTask is null).ToList();
         if (idle.Count == 0 || !lifetime.ApplicationStarted.IsCancellationRequested)
         {
             return idle.FirstOrDefault();
         }
 
         // The container creates a transient service anew, so the instance that runs is out of reach.
-        return TryFindServices() is { } again ? idle.Find(worker => !again.Contains(worker)) : null;
+        return _services.TryFind() is { } again ? idle.Find(worker => !again.Contains(worker)) : null;
     }
 
     /// <summary>Watches the workers that have been started. The task completes when all are judged, and never fails.</summary>
     public Task WatchAsync()
     {
-        _services ??= TryFindServices();
+        _services.TryResolve();
         lock (_lock)
         {
             foreach (var work in Started.Select(worker => worker.ExecuteTask!).Where(work => !_verdicts.ContainsKey(work)))
@@ -90,9 +101,6 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         }
     }
 
-    private static bool IsOtherServiceOfUser(IHostedService service) =>
-        service is not BackgroundService && service.GetType().Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) is not true;
-
     private static CancellationToken TokenOf(Task cancelled)
     {
         try
@@ -103,21 +111,6 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         catch (OperationCanceledException error)
         {
             return error.CancellationToken;
-        }
-    }
-
-    private IHostedService[] FindServices() => [.. host.Services.GetServices<IHostedService>()];
-
-    private IHostedService[]? TryFindServices()
-    {
-        try
-        {
-            return FindServices();
-        }
-        catch (Exception error) when (error is not OutOfMemoryException)
-        {
-            // The host was disposed, or its start reports this.
-            return null;
         }
     }
 
@@ -154,7 +147,19 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         }
     }
 
-    // If the worker has ended unseen, the framework may have stopped the host because of this very cancellation.
-    private bool IsCancelledByTheStop(Task work, bool hasEndedUnseen) => lifetime.ApplicationStopping.IsCancellationRequested
-        && (!hasEndedUnseen || events.ClearsTheWorkers || TokenOf(work) == lifetime.ApplicationStopping);
+    private bool IsCancelledByTheStop(Task work, bool hasEndedUnseen)
+    {
+        if (!lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            return false;
+        }
+
+        // In these two cases, the framework may have stopped the host because of this very cancellation.
+        if (hasEndedUnseen)
+        {
+            return events.ClearsTheWorkers || TokenOf(work) == lifetime.ApplicationStopping;
+        }
+
+        return !(_isHandedBack && events.HasSeenAFailedWorker);
+    }
 }

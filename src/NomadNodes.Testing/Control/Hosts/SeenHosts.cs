@@ -6,6 +6,7 @@ namespace NomadNodes.Testing.Control;
 internal sealed class SeenHosts
 {
     private readonly ConcurrentDictionary<HostLog, bool> _logs = [];
+    private readonly ConcurrentQueue<StartPace> _paces = [];
 
     /// <summary>Gets the host of the latest clock run that had one, since the last reset.</summary>
     public ServiceHost? Last { get; private set; }
@@ -16,6 +17,8 @@ internal sealed class SeenHosts
         Last = host;
     }
 
+    public void StopAtNextTest(StartPace pace) => _paces.Enqueue(pace);
+
     /// <summary>Clears the logs of all hosts, because a host also logs during a test that does not run it on the clock.</summary>
     public void BeginNextTest()
     {
@@ -23,6 +26,11 @@ internal sealed class SeenHosts
         foreach (var log in _logs.Keys)
         {
             log.Clear();
+        }
+
+        while (_paces.TryDequeue(out var pace))
+        {
+            pace.Stop();
         }
     }
 }

@@ -36,7 +36,9 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
         }
     }
 
-    /// <summary>Completes when the run hangs: after its limit, and the time that this class has added to it.</summary>
+    public void AddToLimit(TimeSpan time) => Interlocked.Add(ref _addedTicks, time.Ticks);
+
+    /// <summary>Completes when the run hangs: after its limit, and the time that was added to it.</summary>
     public async Task WaitForLimitAsync(CancellationToken stop)
     {
         await Task.Delay(order.Limit, stop);
@@ -129,8 +131,6 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
 
         return to > from ? to : from;
     }
-
-    private void AddToLimit(TimeSpan time) => Interlocked.Add(ref _addedTicks, time.Ticks);
 
     /// <param name="Injections">The number of injections so far.</param>
     /// <param name="Timestamp">The real time.</param>

@@ -87,10 +87,14 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
     private void Supervise(ServiceHost host)
     {
         clocks.AddHost(host);
+        host.IsWatchedBySweep = true;
         host.Guard(nomad.Link.Guard);
-        // The service uses the clock of the newest cluster whose provider the test has taken.
-        host.Supervise(() => clocks.Links.First(link => link.Clock.IsInUse).Clock.Holds.Add("the stop of a host"));
+        host.AddTo(FindClusterOfService().NewHosts);
+        host.Supervise(() => FindClusterOfService().Clock.Holds.Add("the stop of a host"));
     }
+
+    // The service uses the clock of the newest cluster whose provider the test has taken.
+    private ServerLink FindClusterOfService() => clocks.Links.First(link => link.Clock.IsInUse);
 
     private void Launch(Service service, ServerLink cluster)
     {
@@ -125,7 +129,10 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
             await instance.Work;
             NoteEnd(service, started.Task, failure: null);
             // A host can outlive its workers, and fail in a later stop.
-            await (instance.Host?.JoinStopAsync() ?? Task.CompletedTask);
+            if (instance.Host is { } host)
+            {
+                await host.JoinStopAsync();
+            }
         }
         catch (Exception error)
         {

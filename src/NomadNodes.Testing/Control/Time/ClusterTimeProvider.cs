@@ -35,6 +35,9 @@ internal sealed class ClusterTimeProvider : TimeProvider
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
+    /// <summary>Gets the cluster's time for the fixture, whose code must not count as that of the service.</summary>
+    public DateTimeOffset Date => Read().Date;
+
     private ClusterTime ForService => _announced ?? Read();
 
     public override long GetTimestamp()

@@ -61,8 +61,11 @@ internal sealed class ServiceClock(ServerLink link)
     public void BeginNextTest()
     {
         Holds.EndAll();
-        Interlocked.CompareExchange(ref _earlierFailure, _provider?.Timers.TakeFailure(), null);
+        KeepForTheDisposal(_provider?.Timers.TakeFailure());
     }
+
+    /// <summary>Keeps the failure of a callback that no call of the test can report.</summary>
+    public void KeepForTheDisposal(Exception? failure) => Interlocked.CompareExchange(ref _earlierFailure, failure, null);
 
     /// <summary>Gets the exception for a failed callback that no call has reported, or null.</summary>
     public async Task<NomadAssertionException?> FindUnreportedFailureAsync()

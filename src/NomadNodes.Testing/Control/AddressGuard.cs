@@ -9,16 +9,16 @@ namespace NomadNodes.Testing.Control;
 /// context, and leaves the environment as it is, because another test of the process can use that cluster on purpose.
 /// </summary>
 /// <param name="target">The server that the service should use.</param>
-internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
+internal sealed class AddressGuard(LinkTarget target) : IDisposable
 {
     private const string RequestEvent = "System.Net.Http.Request";
     private const string ControlPath = "/_emulator";
 
-    private static readonly AsyncLocal<InheritedAddressGuard?> Current = new();
+    private static readonly AsyncLocal<AddressGuard?> Current = new();
     private static readonly Lazy<IDisposable> Subscription = new(() => DiagnosticListener.AllListeners.Subscribe(new Observer()));
 
     // A test can put the address of one of its servers into the variable.
-    private static readonly ConcurrentDictionary<InheritedAddressGuard, Endpoint> ServersInProcess = new();
+    private static readonly ConcurrentDictionary<AddressGuard, Endpoint> ServersInProcess = new();
 
     // A service can have read a value that the variable had earlier.
     private readonly ConcurrentDictionary<Endpoint, bool> _refused = new();
@@ -28,9 +28,9 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
     public NomadAssertionException? Refusal => Volatile.Read(ref _refusal);
 
     /// <summary>Creates the guard of a server. No guard refuses a server of this process until its own guard is disposed.</summary>
-    public static InheritedAddressGuard For(LinkTarget target)
+    public static AddressGuard For(LinkTarget target)
     {
-        var guard = new InheritedAddressGuard(target);
+        var guard = new AddressGuard(target);
         if (target.IsInProcess)
         {
             ServersInProcess[guard] = Endpoint.Of(target.Address);
@@ -95,7 +95,7 @@ internal sealed class InheritedAddressGuard(LinkTarget target) : IDisposable
     }
 
     /// <summary>Receives each request of a host before its first middleware, in the execution context of that request.</summary>
-    private sealed class EndpointObserver(InheritedAddressGuard guard) : IObserver<KeyValuePair<string, object?>>
+    private sealed class EndpointObserver(AddressGuard guard) : IObserver<KeyValuePair<string, object?>>
     {
         private const string Activity = "Microsoft.AspNetCore.Hosting.HttpRequestIn";
         private const string Start = $"{Activity}.Start";

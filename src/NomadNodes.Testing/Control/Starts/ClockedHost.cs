@@ -1,0 +1,90 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace NomadNodes.Testing.Control;
+
+/// <summary>
+/// A host that has the cluster's clock. It keeps the clock to real time during its start, and keeps its service from a real cluster. A
+/// hosted service could do neither: it does not learn that a start has failed, and the other services do not inherit its execution context.
+/// </summary>
+internal sealed class ClockedHost : IHost, IAsyncDisposable
+{
+    private readonly IHost _host;
+    private readonly ServerLink _link;
+    private readonly StartPace? _paceOfEntryPoint;
+    private NewHost? _started;
+
+    private ClockedHost(IHost host, ServerLink link, bool startsWhenBuilt)
+    {
+        _host = host;
+        _link = link;
+        if (startsWhenBuilt)
+        {
+            _paceOfEntryPoint = new StartPace(link);
+            // An entry point that fails before it runs its host does not dispose it.
+            link.Hosts.StopAtNextTest(_paceOfEntryPoint);
+        }
+    }
+
+    public IServiceProvider Services => _host.Services;
+
+    /// <summary>Wraps the host of a builder's services. A plain collection has none.</summary>
+    /// <param name="services">The services.</param>
+    /// <param name="link">The connection to the server.</param>
+    /// <param name="startsWhenBuilt">Whether the code between <c>Build</c> and <c>Run</c> is a part of the start.</param>
+    public static void AddTo(IServiceCollection services, ServerLink link, bool startsWhenBuilt)
+    {
+        if (services.LastOrDefault(service => service.ServiceType == typeof(IHost))?.ImplementationFactory is { } create)
+        {
+            services.AddSingleton<IHost>(provider => new ClockedHost((IHost)create(provider), link, startsWhenBuilt));
+        }
+    }
+
+    // These methods are async, so that the guard does not stay in the context of their caller.
+    public async Task StartAsync(CancellationToken cancellationToken = default)
+    {
+        _link.Guard.Enter();
+        _link.Guard.EnterInRequestsOf(Services);
+        var started = _started = _link.NewHosts.Add(_host);
+        started.NoteStart();
+        var pace = _paceOfEntryPoint is { IsStopped: false } ? _paceOfEntryPoint : new StartPace(_link);
+        // WebApplicationFactory returns to the test at this event.
+        Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStarted.Register(pace.Stop);
+        try
+        {
+            await _host.StartAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch
+        {
+            started.End();
+            throw;
+        }
+        finally
+        {
+            await pace.StopAsync().ConfigureAwait(false);
+        }
+    }
+
+    public async Task StopAsync(CancellationToken cancellationToken = default)
+    {
+        _link.Guard.Enter();
+        await _host.StopAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _link.Guard.Enter();
+        _paceOfEntryPoint?.Stop();
+        _started?.End();
+        if (_host is IAsyncDisposable disposable)
+        {
+            await disposable.DisposeAsync().ConfigureAwait(false);
+        }
+        else
+        {
+            _host.Dispose();
+        }
+    }
+
+    public void Dispose() => DisposeAsync().AsTask().GetAwaiter().GetResult();
+}
