@@ -1,8 +1,16 @@
+using System.Net;
+
 namespace NomadNodes.Testing.Control;
 
 /// <summary>A host and a port. All names of loopback are one host.</summary>
 internal readonly record struct Endpoint(string Host, int Port)
 {
+    private const int DefaultPort = 4646;
+
+    /// <summary>Gets whether a request reaches a Nomad that runs on this computer with its default port.</summary>
+    public bool IsLocalAgent =>
+        Port == DefaultPort && (Host == "localhost" || (IPAddress.TryParse(Host, out var ip) && IPAddress.IsLoopback(ip)));
+
     public static Endpoint Of(Uri address)
     {
         var host = address.IdnHost.TrimEnd('.');
