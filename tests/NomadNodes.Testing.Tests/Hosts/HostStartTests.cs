@@ -137,6 +137,19 @@ public sealed class HostStartTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task ClockRun_SkipsNoTimeOfAStart_ThatBeginsDuringItsPause()
+    {
+        using var host = Host(_nomad, Ticker(_nomad), Migration());
+        var phases = await _nomad.Link.NewHosts.ReadPhasesAsync();
+
+        var start = host.StartAsync();
+
+        Assert.Equal(StartRule.Starting, await _nomad.Link.NewHosts.JudgeAsync(phases, isSilent: false));
+        _migration.SetResult();
+        await start;
+    }
+
+    [Fact]
     public async Task ClockRun_SkipsTheWaitsOfAStart_IfNothingElseCanWait()
     {
         using var host = Host(_nomad, WorkIn(Place.Start, stop => Task.Delay(Seconds(600), _nomad.Clock.Provider, stop)), Ticker(_nomad));
@@ -208,7 +221,7 @@ public sealed class HostStartTests : IAsyncLifetime
         await _nomad.Clock.RunForAsync(host, Seconds(1));
 
         Assert.Equal(Seconds(1), await PassedAsync());
-        Assert.Null((await _nomad.Link.NewHosts.LookAsync()).Judge(isSilent: true));
+        Assert.Empty(await _nomad.Link.NewHosts.ReadPhasesAsync());
     }
 
     [Fact]
@@ -219,7 +232,7 @@ public sealed class HostStartTests : IAsyncLifetime
 
         await _nomad.Clock.RunForAsync(host, TimeSpan.Zero);
 
-        Assert.Null((await _nomad.Link.NewHosts.LookAsync()).Judge(isSilent: true));
+        Assert.Empty(await _nomad.Link.NewHosts.ReadPhasesAsync());
     }
 
     private static IHost Host(NomadServer nomad, params IHostedService[] hosted) => Build(services =>

@@ -22,17 +22,47 @@ internal sealed class NewHosts(ServerLink link)
         return added;
     }
 
-    /// <summary>Reads the phase of each host. Call it before the pause of a step, so that a host gets a whole pause in its new phase.</summary>
-    public async Task<NewHostsLook> LookAsync()
+    /// <summary>Reads the phase of each host that has one.</summary>
+    public async Task<Dictionary<NewHost, StartPhase>> ReadPhasesAsync()
     {
         RemoveEnded();
         Dictionary<NewHost, StartPhase> phases = [];
         foreach (var host in _followed.Keys)
         {
-            phases[host] = await host.ReadPhaseAsync();
+            var phase = await host.ReadPhaseAsync();
+            if (phase is not StartPhase.None)
+            {
+                phases[host] = phase;
+            }
         }
 
-        return new NewHostsLook(phases);
+        return phases;
+    }
+
+    /// <summary>Returns why the clock must not advance after a pause, or null if it can.</summary>
+    /// <param name="beforeThePause">The phases at the begin of the pause.</param>
+    /// <param name="isSilent">Whether the service has no timer, and neither watches nor polls.</param>
+    public async Task<string?> JudgeAsync(Dictionary<NewHost, StartPhase> beforeThePause, bool isSilent)
+    {
+        var phases = await ReadPhasesAsync();
+        if (!phases.ToHashSet().SetEquals(beforeThePause))
+        {
+            // The host needs a whole pause in its new phase.
+            return StartRule.Starting;
+        }
+
+        if (phases.Values.Select(phase => StartRule.Judge(phase, isSilent)).FirstOrDefault(one => one is not null) is { } reason)
+        {
+            return reason;
+        }
+
+        // The service is not silent, so these workers have begun.
+        foreach (var (host, _) in phases.Where(entry => entry.Value is StartPhase.Prepares))
+        {
+            host.End();
+        }
+
+        return null;
     }
 
     private void RemoveEnded()
@@ -41,26 +71,5 @@ internal sealed class NewHosts(ServerLink link)
         {
             _followed.TryRemove(host, out _);
         }
-    }
-}
-
-/// <summary>The phases of the new hosts at the begin of a step.</summary>
-internal sealed class NewHostsLook(IReadOnlyDictionary<NewHost, StartPhase> phases)
-{
-    /// <summary>Returns why the clock must not advance, or null if it can. In that case, the workers that were preparing have begun.</summary>
-    /// <param name="isSilent">Whether the service has no timer, and neither watches nor polls.</param>
-    public string? Judge(bool isSilent)
-    {
-        if (phases.Values.Select(phase => StartRule.Judge(phase, isSilent)).FirstOrDefault(one => one is not null) is { } reason)
-        {
-            return reason;
-        }
-
-        foreach (var (host, _) in phases.Where(entry => entry.Value is StartPhase.Prepares))
-        {
-            host.End();
-        }
-
-        return null;
     }
 }

@@ -19,7 +19,7 @@ internal enum StartPhase
 /// <summary>Decides whether a clock run waits for a new host, although the service shows no sign of work.</summary>
 internal static class StartRule
 {
-    private const string Starting = "A host is still starting.";
+    public const string Starting = "A host is still starting.";
 
     /// <summary>Returns why the clock must not advance, or null if it can.</summary>
     /// <param name="phase">The phase of the host.</param>
