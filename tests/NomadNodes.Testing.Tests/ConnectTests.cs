@@ -58,18 +58,31 @@ public sealed class ConnectTests
     }
 
     [Fact]
-    public async Task CheckOfTheWarnings_RefusesAServerThatLacksHints()
+    public async Task FirstCall_RefusesAServerThatLacksHints()
     {
         await using var old = await OtherServer.StartAsync(app => app.MapGet("/_emulator/{**path}", () => """{"Version": "0.19.0"}"""));
-        await using var current = await NomadServer.StartAsync();
-        await using var ofOld = NomadServer.Connect(old.Address);
-        await using var ofCurrent = NomadServer.Connect(current.Address);
+        await using var nomad = NomadServer.Connect(old.Address);
 
-        await ofCurrent.Warnings.ShouldBeEmptyAsync();
-        await ofOld.Warnings.ShouldBeEmptyAsync(hints: false);
-        var error = await Assert.ThrowsAsync<NotSupportedException>(() => ofOld.Warnings.ShouldBeEmptyAsync());
+        var error = await Assert.ThrowsAsync<NotSupportedException>(() => nomad.Nodes.ListAsync());
 
         Assert.Equal("NomadNodes 0.19.0 lacks some hints. Upgrade the server to 0.20 or later.", error.Message);
+    }
+
+    [Fact]
+    public async Task Version_IsAskedForOnce()
+    {
+        var questions = 0;
+        await using var server = await OtherServer.StartAsync(app =>
+        {
+            app.MapGet("/_emulator", () => $$"""{"Version": "0.20.0", "Index": {{++questions}}}""");
+            app.MapGet("/_emulator/warnings/check", () => "{}");
+        });
+        await using var nomad = NomadServer.Connect(server.Address);
+
+        await nomad.Warnings.ShouldBeEmptyAsync();
+        await nomad.Warnings.ShouldBeEmptyAsync();
+
+        Assert.Equal(1, questions);
     }
 
     [Fact]

@@ -41,6 +41,7 @@ public sealed class ClustersHandle
             Patience = _link.Patience,
             TimeProvider = options.Clock is null ? _link.TimeProvider : null,
             Sweep = _link.Sweep,
+            VersionCheck = _link.VersionCheck,
         };
         try
         {

@@ -10,7 +10,6 @@ namespace NomadNodes.Testing.Handles;
 public sealed class WarningsHandle
 {
     private const string Path = "/_emulator/warnings";
-    private static readonly Version OldestServer = new(0, 20);
 
     private readonly ServerLink _link;
 
@@ -29,7 +28,6 @@ public sealed class WarningsHandle
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
-    /// <exception cref="NotSupportedException">The server is so old that it lacks some hints.</exception>
     public Task ShouldBeEmptyAsync(IEnumerable<string>? allow = null, CancellationToken cancellationToken = default) =>
         ShouldBeEmptyAsync(hints: true, allow, cancellationToken);
 
@@ -39,16 +37,9 @@ public sealed class WarningsHandle
     /// <param name="cancellationToken">A token that cancels the call.</param>
     /// <exception cref="NomadAssertionException">There are other warnings or hints. The message has their texts.</exception>
     /// <exception cref="NomadControlException">An allowed kind does not exist.</exception>
-    /// <exception cref="NotSupportedException">The server is so old that it lacks some hints.</exception>
     public async Task ShouldBeEmptyAsync(bool hints, IEnumerable<string>? allow = null, CancellationToken cancellationToken = default)
     {
         _link.Sweep?.Warnings.Skip(_link);
-        var status = hints && !_link.Target.IsInProcess ? await _link.GetAsync<ServerStatus>("/_emulator", cancellationToken) : null;
-        if (Version.TryParse(status?.Version, out var version) && version < OldestServer)
-        {
-            throw new NotSupportedException($"NomadNodes {version} lacks some hints. Upgrade the server to {OldestServer} or later.");
-        }
-
         await _link.CheckAsync(
             $"{Path}/check?allow={Uri.EscapeDataString(string.Join(',', allow ?? []))}&hints={hints}", cancellationToken);
     }
