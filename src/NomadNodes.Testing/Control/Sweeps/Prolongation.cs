@@ -75,7 +75,10 @@ internal sealed class Prolongation(RunOrder order, bool isRealTime, Func<bool> i
         }
 
         passed = await AdvanceAsync(cluster, goal, passed, RunVerdict.TimeToReact, stop);
-        await (CanEnd ? Task.CompletedTask : AwaitTimersAsync(cluster, goal, passed, stop));
+        if (!CanEnd)
+        {
+            await AwaitTimersAsync(cluster, goal, passed, stop);
+        }
     }
 
     private static TimeSpan UntilLastTimer(ServerLink cluster, TimeSpan passed)

@@ -17,10 +17,14 @@ internal sealed class SweptWarnings
 
     public async Task CheckAsync(ServerLink cluster, CancellationToken cancellationToken)
     {
+        if (cluster.IsEnded || !_done.TryAdd(cluster, true))
+        {
+            return;
+        }
+
         try
         {
-            var isDue = !cluster.IsEnded && _done.TryAdd(cluster, true);
-            await (isDue ? cluster.CheckAsync("/_emulator/warnings/check", cancellationToken) : Task.CompletedTask);
+            await cluster.CheckAsync("/_emulator/warnings/check", cancellationToken);
         }
         catch (NomadAssertionException error)
         {

@@ -23,9 +23,14 @@ internal sealed class ServerLooks(ServerLink link)
     /// <summary>Tells the server that the run is over.</summary>
     public async Task EndAsync()
     {
+        if (!_hasLooked)
+        {
+            return;
+        }
+
         try
         {
-            await (_hasLooked ? SendAsync(nextWithin: TimeSpan.Zero) : Task.CompletedTask);
+            await SendAsync(nextWithin: TimeSpan.Zero);
         }
         catch (Exception error) when (error is NomadControlException or NomadTimeoutException or ObjectDisposedException)
         {

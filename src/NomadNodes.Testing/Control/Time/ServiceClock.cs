@@ -117,7 +117,10 @@ internal sealed class ServiceClock(ServerLink link)
         finally
         {
             // The clock is read also after a cancelled call, which may have advanced it.
-            await (_provider?.RenewAsync() ?? Task.CompletedTask);
+            if (_provider is { } provider)
+            {
+                await provider.RenewAsync();
+            }
         }
     });
 
