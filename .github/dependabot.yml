@@ -7,7 +7,7 @@ updates:
     groups:
       packages:
         update-types: [minor, patch]
-    # The libraries reference the lowest versions that work (Directory.Packages.props).
+    # These are older on purpose. Directory.Packages.props has the reasons.
     # An entry covers all projects, so the program's newer versions of these packages are raised by hand.
     # Without update-types, an entry would also ignore security updates.
     ignore:
@@ -27,7 +27,6 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
       - dependency-name: "Aspire.*"
         update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
-      # The source generator must not be newer than the compiler of the oldest SDK that global.json accepts.
       - dependency-name: "Microsoft.CodeAnalysis.CSharp"
         update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
 

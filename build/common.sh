@@ -50,9 +50,10 @@ install_tools() {
     PATH=$folder/bin:$PATH
 }
 
-# Puts Go 1.25 or later on the PATH. The .NET tests of the guides and the benchmarks also find it in artifacts/go.
+# Puts Go 1.25 or later on the PATH, and installs the latest one if there is none.
+# The .NET tests of the guides and the benchmarks also find it in artifacts/go.
 use_new_go() {
     if ! [[ $(go version 2>/dev/null) =~ go1\.([0-9]+) ]] || [ "${BASH_REMATCH[1]}" -lt 25 ]; then
-        install_tools go go-nocgo=1.25
+        install_tools go 'go-nocgo>=1.26'
     fi
 }

@@ -26,14 +26,14 @@ import tomllib
 
 ROOT = Path(__file__).resolve().parent.parent
 PLUGIN = ROOT / "fixtures" / "python"
-# The oldest systems that .NET 10 was released for. The version of glibc is read from the file, because its SQLite needs a newer one.
+# The oldest systems that .NET 11 supports. The version of glibc is read from the file, because its SQLite needs a newer one.
 PLATFORMS = {
     "nomadnodes-linux-x64": "manylinux_2_{glibc}_x86_64",
     "nomadnodes-linux-arm64": "manylinux_2_{glibc}_aarch64",
     "nomadnodes-linux-musl-x64": "musllinux_1_2_x86_64",
     "nomadnodes-linux-musl-arm64": "musllinux_1_2_aarch64",
-    "nomadnodes-osx-x64": "macosx_14_0_x86_64",
-    "nomadnodes-osx-arm64": "macosx_14_0_arm64",
+    "nomadnodes-osx-x64": "macosx_15_0_x86_64",
+    "nomadnodes-osx-arm64": "macosx_15_0_arm64",
     "nomadnodes-win-x64.exe": "win_amd64",
     "nomadnodes-win-arm64.exe": "win_arm64",
 }

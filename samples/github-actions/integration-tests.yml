@@ -17,7 +17,7 @@ jobs:
     steps:
       - name: Get NomadNodes
         id: nomadnodes
-        uses: actions/checkout@v6
+        uses: actions/checkout@v7
         with:
           repository: OWNER/nomadnodes   # wherever you keep it
           # For a private copy, store a token that can read its contents in this secret.
@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
           path: nomadnodes
 
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
 
@@ -34,10 +34,10 @@ jobs:
         run: mv nomadnodes "$RUNNER_TEMP/nomadnodes"
 
       - name: Get your project
-        uses: actions/checkout@v6
+        uses: actions/checkout@v7
 
       # The server is compiled once for each commit of NomadNodes.
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         id: cache
         with:
           path: ${{ runner.temp }}/nomadnodes-server
