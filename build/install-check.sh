@@ -153,7 +153,7 @@ for page in docs/first-test.md samples/Autoscaler/README.md; do
     cd ~
     run "$page" "Create the project"
     python3 "$repository/build/save-guide.py" . "$repository/$page" >"$log"
-    dotnet build >"$log"
+    dotnet build -warnaserror >"$log"
 done
 
 cd ~
@@ -167,34 +167,40 @@ change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section"
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$log_section" 2
 run docs/aspnet.md "$log_section" 3
 printed '\[DBUG\] POST /v1/node/.*/drain 200'
-printed 'Passed SweepTests\.'
-printed 'Passed WatcherTests\.'
+printed 'passed SweepTests\.'
+printed 'passed WatcherTests\.'
+dotnet build Drainer.Tests --no-restore --no-dependencies --no-incremental -warnaserror >"$log"
 # Both workers also survive a drain that waits ten minutes for batch work.
 long_drain='await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(10)));'
 long_drain+=' await nomad.Nodes.DrainAsync((await nomad.Jobs.AllocationsAsync("report"))[0].NodeID);'
 sed -i "/await using var service/i await nomad.Nodes.AddAsync(); $long_drain" Drainer.Tests/WatcherTests.cs
 sed -i "/await using var service/i await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1)); $long_drain" Drainer.Tests/PurgerTests.cs
-dotnet test Drainer.Tests --no-restore --filter 'WatcherTests|PurgerTests' >"$log"
-printed 'Passed: +2,'
+dotnet test Drainer.Tests --no-restore --filter-class WatcherTests PurgerTests >"$log"
+printed 'succeeded: 2$'
 sed -i 's/wait=1m/wait=5m/' Watcher/Worker.cs
-! dotnet test Drainer.Tests --no-restore --filter WatcherTests >"$log" || fail "a watch that outlasts its timeout passes"
+! dotnet test Drainer.Tests --no-restore --filter-class WatcherTests >"$log" || fail "a watch that outlasts its timeout passes"
 printed 'HttpClient.Timeout of 100 seconds'
 own_key="If your service has its own key for the address"
 change Drainer/Program.cs docs/aspnet.md "$own_key"
+! dotnet test Drainer.Tests --no-restore --filter-class EndpointTests >"$log" || fail "a service that uses the default address passes"
+printed 'default port of a Nomad on this computer'
 change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$own_key" 2
 # The finished service also survives a shared clock, and a drain that waits ten minutes for batch work.
 sed -i -e 's/WithNomad(nomad)/WithNomad(nomad, useClock: true)/; s/FromMinutes(10)/FromMinutes(15)/' \
     -e '/RunAsync("web"/a await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(10)));' \
     Drainer.Tests/EndpointTests.cs
-coverage=$(grep -oP '(?<=dotnet test --collect ")[^"]+' "$repository/docs/testing.md")
-# The other tests do not set the key, so they would reach the default address.
-dotnet test Drainer.Tests --no-restore --filter EndpointTests --collect "$coverage" >"$log"
-printed 'Passed: +1,'
-counted=$(grep -ohP '(?<=<package name=")[^"]+' Drainer.Tests/TestResults/*/coverage.cobertura.xml | sort | xargs)
+excluded=$(grep -oP '(?<=dotnet test --coverlet --coverlet-exclude ")[^"]+' "$repository/docs/testing.md")
+dotnet add Drainer.Tests package coverlet.MTP >"$log"
+# The other tests do not set the key.
+dotnet test Drainer.Tests --no-restore --filter-class EndpointTests --results-directory coverage \
+    --coverlet --coverlet-exclude "$excluded" --coverlet-output-format cobertura >"$log"
+printed 'succeeded: 1$'
+counted=$(grep -ohP '(?<=<package name=")[^"]+' coverage/*cobertura*.xml | sort | xargs)
 [ "$counted" = "Drainer Watcher" ] || fail "the manual's filter lets the coverage count $counted"
 
 # A project with the package opens the dashboard. The stand-in for a browser passes the page back, which replaces the example's delay.
-dotnet new xunit -o Dashboard >"$log"
+rm global.json
+dotnet new xunit --xunit-version v3 -o Dashboard >"$log"
 cd Dashboard
 run docs/install.md Packages 2
 mkfifo ~/page
@@ -218,7 +224,7 @@ public sealed class DashboardTests
 }
 END
 dotnet test >"$log"
-printed 'Passed: +1,'
+printed 'succeeded: 1$'
 
 # CI has only a clone of that project: neither the user's package source, nor the packages that the user has restored.
 git init -q
@@ -233,5 +239,5 @@ rm -rf nomadnodes-packages .nuget/packages/nomadnodes*
 git clone -q Dashboard ci
 cd ci
 dotnet test >"$log"
-printed 'Passed: +1,'
+printed 'succeeded: 1$'
 echo "install: the manual's commands work for a new user"

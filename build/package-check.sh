@@ -40,6 +40,7 @@ declare -A services=(
     [EntityFramework9]="Microsoft.EntityFrameworkCore.Sqlite.Core, version 9.0.9,"
     [EntityFramework9Sqlite]=""
     [EntityFramework10]="Microsoft.EntityFrameworkCore.Sqlite.Core, version 10.0.14,"
+    [EntityFramework11]="Microsoft.EntityFrameworkCore.Sqlite.Core, version 11.0.1,"
     [FluentValidation12]=""
     [Serilog8]=""
     [SqlCipher]=""
@@ -58,8 +59,9 @@ for framework in "${frameworks[@]}"; do
 done
 
 # A new test project with the examples of the library's reference, and of the guides that no other test follows.
-dotnet new xunit -o "$scratch/DrainTests" --no-restore --debug:ephemeral-hive >/dev/null
-sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="10.11.1" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
+(cd "$scratch" && dotnet new xunit --xunit-version v3 -o DrainTests --no-restore --debug:ephemeral-hive >/dev/null)
+example docs/first-test.md "Create the project" | grep xUnit1051 | (cd "$scratch/DrainTests" && bash)
+sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="11.1.0" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
 python3 build/save-examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
 
 # The packages go to a cache of their own: the next build has the same version and other contents.
@@ -72,7 +74,7 @@ mkdir "$scratch/data"
 XDG_DATA_HOME=$scratch/data compile build "$scratch/app.cs" -v quiet -nologo
 
 # Everything is built. What follows needs no network.
-dotnet test "$scratch/DrainTests/bin/Debug/net11.0/DrainTests.dll" --nologo
+dotnet "$scratch/DrainTests/bin/Debug/net11.0/DrainTests.dll"
 [ "$(XDG_DATA_HOME=$scratch/data dotnet run --no-build "$scratch/app.cs")" = "2 allocations are running" ]
 # The command for the systems that have no package.
 python3 -m zipfile -e "$packages/nomadnodes.any.$version.nupkg" "$scratch/any"

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Mvc.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing;
-using Xunit.Abstractions;
 
 namespace DrainService.Tests;
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using NomadNodes.Testing;
 
 namespace FleetKeeper.Tests;
@@ -52,6 +53,8 @@ public sealed class KeeperSweepTests
     [AttributeUsage(AttributeTargets.Method)]
     private sealed class FullSuiteFactAttribute : FactAttribute
     {
-        public FullSuiteFactAttribute() => Skip = IsWhole ? null : "It runs with FULL_SUITE=true.";
+        public FullSuiteFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+            : base(file, line) =>
+            Skip = IsWhole ? null : "It runs with FULL_SUITE=true.";
     }
 }

@@ -11,7 +11,7 @@ public sealed class RollingDrainTests : IAsyncLifetime
 
     internal Func<HttpClient, Func<string, Task>, Worker> CreateWorker { get; init; } = (client, end) => new Worker(client, end);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         _client = _nomad.CreateClient();
@@ -20,7 +20,7 @@ public sealed class RollingDrainTests : IAsyncLifetime
         await _nomad.Nodes.AddAsync(2, (node, i) => node.Named($"new-{i}").WithClass("new"));
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _client.Dispose();
         await _nomad.DisposeAsync();

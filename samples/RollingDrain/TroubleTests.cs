@@ -12,7 +12,7 @@ public sealed class TroubleTests : IAsyncLifetime
     private string _node = "";
     private Task? _shutdown;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         _client = _nomad.CreateClient();
@@ -21,7 +21,7 @@ public sealed class TroubleTests : IAsyncLifetime
         await _nomad.Nodes.AddAsync();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _client.Dispose();
         await _nomad.DisposeAsync();
@@ -73,7 +73,7 @@ public sealed class TroubleTests : IAsyncLifetime
 
     private async Task ShouldStopAsync(Task worker, string reason)
     {
-        var error = Record.ExceptionAsync(() => worker);
+        var error = Record.ExceptionAsync(() => worker).AsTask();
         await _nomad.Clock.RunAsync(error);
 
         Assert.Contains(reason, (await error)?.Message, StringComparison.Ordinal);

@@ -21,7 +21,7 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
     private IResourceBuilder<NomadNodesResource> _broken = null!;
     private IResourceBuilder<ExecutableResource> _client = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         // The resources of the sample stay out: only its knowledge of Aspire's programs is needed.
         var builder = await DistributedApplicationTestingBuilder.CreateAsync<Projects.DrainService_AppHost>(_patience);
@@ -43,7 +43,7 @@ public sealed class NomadNodesResourceTests : IAsyncLifetime
         await _app.StartAsync(_patience);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _app.DisposeAsync();
         File.Delete(_certificate);

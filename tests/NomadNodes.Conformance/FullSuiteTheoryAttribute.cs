@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Conformance;
@@ -6,5 +7,7 @@ namespace NomadNodes.Conformance;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class FullSuiteTheoryAttribute : TheoryAttribute
 {
-    public FullSuiteTheoryAttribute() => Skip = FullSuite.IsOn ? null : "It runs with FULL_SUITE=true.";
+    public FullSuiteTheoryAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) =>
+        Skip = FullSuite.IsOn ? null : "It runs with FULL_SUITE=true.";
 }

@@ -17,9 +17,9 @@ public sealed class DefaultAddressTests : IAsyncLifetime
     // It stands in for the developer's agent, so that nothing is sent to the real port.
     private NomadServer _agent = null!;
 
-    public async Task InitializeAsync() => _agent = await NomadServer.StartAsync();
+    public async ValueTask InitializeAsync() => _agent = await NomadServer.StartAsync();
 
-    public async Task DisposeAsync() => await _agent.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _agent.DisposeAsync();
 
     [Theory]
     [InlineData(DefaultAddress, true)]

@@ -24,7 +24,7 @@ public sealed class InheritedAddressTests : IAsyncLifetime
 
     private Uri ShellsAddress => new(_shellsCluster.Urls.Single());
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -36,7 +36,7 @@ public sealed class InheritedAddressTests : IAsyncLifetime
         Environment.SetEnvironmentVariable("NOMAD_EMULATOR_ADDR", null);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         foreach (var (name, value) in _inherited)
         {

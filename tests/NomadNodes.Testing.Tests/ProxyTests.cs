@@ -16,7 +16,7 @@ public sealed class ProxyTests : IAsyncLifetime
     private readonly IWebProxy _inherited = HttpClient.DefaultProxy;
     private WebApplication _proxy = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
@@ -27,7 +27,7 @@ public sealed class ProxyTests : IAsyncLifetime
         HttpClient.DefaultProxy = new ProxyForAll(new Uri(_proxy.Urls.Single())) { Credentials = new NetworkCredential("me", "secret") };
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         HttpClient.DefaultProxy = _inherited;
         await _proxy.DisposeAsync();

@@ -29,8 +29,10 @@ def find_differences(recording: pathlib.Path, on_linux: bool, url: str = "") -> 
     selection = f'FullyQualifiedName~{tests}&DisplayName~"{id_of(recording)[:LONGEST_ID]}"'
     with tempfile.TemporaryDirectory() as folder:
         report = pathlib.Path(folder, "results.trx")
+        reporting = ["--report-xunit-trx", "--report-xunit-trx-filename", report.name]
         run = subprocess.run(
-            ["dotnet", "test", str(ASSEMBLY), "--filter", selection, "--logger", f"trx;LogFileName={report}", "--results-directory", folder],
+            ["dotnet", "test", str(ASSEMBLY), "--filter", selection, "--results-directory", folder, *reporting],
+            cwd=PROJECT,
             env={**os.environ, "CONFORMANCE_URL": url},
             capture_output=True,
             text=True,

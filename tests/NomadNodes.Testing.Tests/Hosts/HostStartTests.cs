@@ -20,14 +20,14 @@ public sealed class HostStartTests : IAsyncLifetime
     private NomadServer _nomad = null!;
     private DateTimeOffset _begin;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         _nomad = new NomadServer(new ServerLink(new LinkTarget(_server.Address)) { RealTime = _real });
         _begin = (await _nomad.Clock.GetAsync()).Now;
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _nomad.DisposeAsync();
         await _server.DisposeAsync();

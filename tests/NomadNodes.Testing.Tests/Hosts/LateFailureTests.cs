@@ -11,9 +11,9 @@ public sealed class LateFailureTests : IAsyncLifetime
 
     public static TheoryData<string> Runs => ["for", "until", "to the end"];
 
-    public async Task InitializeAsync() => _nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+    public async ValueTask InitializeAsync() => _nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
 
-    public async Task DisposeAsync() => await _nomad.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _nomad.DisposeAsync();
 
     [Theory]
     [MemberData(nameof(Runs))]

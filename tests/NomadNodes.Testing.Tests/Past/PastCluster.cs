@@ -27,7 +27,7 @@ public sealed class PastCluster : IAsyncLifetime
 
     internal ClusterPicture Picture { get; private set; } = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         Nomad = await NomadServer.StartAsync(options =>
         {
@@ -46,7 +46,7 @@ public sealed class PastCluster : IAsyncLifetime
         Picture = await ClusterPicture.TakeAsync(Nomad);
     }
 
-    public async Task DisposeAsync() => await Nomad.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Nomad.DisposeAsync();
 
     internal async Task RestoreAsync()
     {

@@ -43,7 +43,7 @@ public sealed class FinishedAutoscalerTests : IAsyncLifetime
     private BackgroundService _scaler = null!;
     private string _busy = "";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         _client = _nomad.CreateClient();
@@ -55,7 +55,7 @@ public sealed class FinishedAutoscalerTests : IAsyncLifetime
         await _scaler.StartAsync(CancellationToken.None);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         _scaler.Dispose();
         _client.Dispose();
@@ -109,7 +109,7 @@ public sealed class FinishedAutoscalerTests : IAsyncLifetime
 
     private async Task ShouldStopAsync(string reason, int machinesLeft)
     {
-        var error = Record.ExceptionAsync(() => _scaler.ExecuteTask!);
+        var error = Record.ExceptionAsync(() => _scaler.ExecuteTask!).AsTask();
         await _nomad.Clock.RunAsync(error, Limit);
 
         Assert.Contains(reason, (await error)?.Message, StringComparison.Ordinal);

@@ -15,14 +15,14 @@ public sealed class HostTests : IAsyncLifetime
 
     private TimeSpan Passed => _time.GetUtcNow() - _start;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         _time = _nomad.Clock.Provider;
         _start = _time.GetUtcNow();
     }
 
-    public async Task DisposeAsync() => await _nomad.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _nomad.DisposeAsync();
 
     [Fact]
     public async Task Run_Ends_WithTheLastService()

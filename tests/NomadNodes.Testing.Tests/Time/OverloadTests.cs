@@ -14,9 +14,9 @@ public sealed class OverloadTests : IAsyncLifetime
 
     private NomadServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+    public async ValueTask InitializeAsync() => _server = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task SilentService_GetsItsWholePause_AndTheRunGoesOn()

@@ -38,7 +38,7 @@ public sealed class AclClientSecretTests : IAsyncLifetime
         Simulation = new(),
     });
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.SendOkAsync("PUT", "/_emulator/nodes", $$"""
@@ -50,7 +50,7 @@ public sealed class AclClientSecretTests : IAsyncLifetime
         await _server.SendOkAsync("POST", "/_emulator/clock/advance", """{"By": "1m"}""");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Server_AcceptsTheSecret_UnlessItForwardsTheRequestToAClient() =>

@@ -87,7 +87,7 @@ public sealed class AclGateTests : IAsyncLifetime
         let usual = $"{path.Replace("{id}", Id, StringComparison.Ordinal)}?node_id={Id}&id={Id}&version=0"
         select new Operation(name, method, Targets.GetValueOrDefault(name, usual));
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.SendOkAsync("PUT", "/_emulator/state", $$"""
@@ -101,7 +101,7 @@ public sealed class AclGateTests : IAsyncLifetime
         await _server.SendOkAsync("PUT", "/v1/acl/role", $$"""{"Name": "{{Id}}", "Policies": [{"Name": "{{Id}}"}]}""");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public Task EachOperation_RejectsATokenThatIsNotKnown() => AssertDeniedAsync(Operations, AclServer.Unknown, except: IgnoreTheToken);

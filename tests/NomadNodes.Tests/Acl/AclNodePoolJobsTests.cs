@@ -9,9 +9,9 @@ public sealed class AclNodePoolJobsTests : IAsyncLifetime
 
     private readonly AclServer _server = new();
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("default", "list-jobs", 1)]

@@ -9,14 +9,14 @@ public sealed class AclNodeSecretTests : IAsyncLifetime
 
     private readonly AclServer _server = new();
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.RegisterNodeAsync();
         await _server.RegisterNodeAsync(OtherId, "5ec4e7ed-0000-4000-8000-000000000002", "gpu");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("GET", "/v1/nodes", null, 200)]

@@ -33,13 +33,13 @@ public sealed class AclServer : IAsyncLifetime
 
     internal HttpClient Client => _server.Client;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await SendOkAsync("PUT", "/v1/acl/bootstrap", $$"""{"BootstrapSecret": "{{Boss}}"}""");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     /// <summary>Stops it, and starts one on the same settings.</summary>
     internal async Task RestartAsync()

@@ -13,9 +13,9 @@ public sealed class AclTokensApiTests : IAsyncLifetime
 
     private readonly AclServer _server = new();
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Self_DoesNotWait()

@@ -8,7 +8,7 @@ public sealed class OtherNamespaceTests : IAsyncLifetime
     private readonly AclServer _server = new();
     private string _token = "";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.SendOkAsync(
@@ -28,7 +28,7 @@ public sealed class OtherNamespaceTests : IAsyncLifetime
             """);
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("jobs")]

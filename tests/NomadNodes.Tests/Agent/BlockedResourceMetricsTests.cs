@@ -12,7 +12,7 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
         Telemetry = new TelemetrySettings { PrometheusMetrics = true },
     });
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         foreach (var (datacenter, nodeClass) in new[] { ("a", "x"), ("a", "y"), ("b", "x"), ("c", "") })
@@ -25,7 +25,7 @@ public sealed class BlockedResourceMetricsTests : IAsyncLifetime
         }
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Demand_CountsForEachDatacenterAndClass_UntilTheJobStops()

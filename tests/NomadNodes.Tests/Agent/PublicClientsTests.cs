@@ -10,13 +10,13 @@ public sealed class PublicClientsTests : IAsyncLifetime
 {
     private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TestServer.StartAsync(settings => settings with
+    public async ValueTask InitializeAsync() => _server = await TestServer.StartAsync(settings => settings with
     {
         AgentFile = new AgentFileSettings { Shown = new JsonObject { ["enable_debug"] = true } },
         Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) },
     });
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Theory]
     [InlineData("cmdline", 200)]

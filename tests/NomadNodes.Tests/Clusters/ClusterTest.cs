@@ -10,9 +10,9 @@ public abstract class ClusterTest : IAsyncLifetime
 {
     private protected TestServer Server { get; } = new();
 
-    public Task InitializeAsync() => Server.InitializeAsync();
+    public ValueTask InitializeAsync() => Server.InitializeAsync();
 
-    public Task DisposeAsync() => Server.DisposeAsync();
+    public ValueTask DisposeAsync() => Server.DisposeAsync();
 
     internal Task<JsonElement> MakeAsync(string name, string? body = null) =>
         Server.SendOkAsync("POST", $"/_emulator/clusters/{name}", body);

@@ -21,13 +21,13 @@ public sealed class DeploymentReadServiceTests : IAsyncLifetime
         { "/v1/deployment/short", 500, "", "deployment lookup failed: index error: UUID must be 36 characters" },
     };
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.App.Cluster.Store.WriteAsync(write => write.PutWeb());
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [MemberData(nameof(Reads))]

@@ -8,9 +8,9 @@ public sealed class BodyLimitTests : IAsyncLifetime
 {
     private readonly TestServer _server = new(settings => settings with { Http = settings.Http with { MaxBodyBytes = 1000 } });
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("PUT", "/_emulator/nodes")]

@@ -15,9 +15,9 @@ public sealed class BootTests : IAsyncLifetime
 
     private readonly TestServer _server = new(Manual);
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("auto")]

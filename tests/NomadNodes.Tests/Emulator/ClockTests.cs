@@ -14,9 +14,9 @@ public sealed class ClockTests : IAsyncLifetime
         Simulation = settings.Simulation with { Seed = 42 },
     });
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Clock_IsShown()

@@ -11,9 +11,9 @@ public sealed class ExpireTests : IAsyncLifetime
     private readonly TestServer _server =
         new(settings => settings with { Simulation = settings.Simulation with { SchedulingDelay = TimeSpan.Zero } });
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Response_ComesAfterTheAllocationsAreLost()

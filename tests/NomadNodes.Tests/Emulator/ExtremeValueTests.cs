@@ -15,7 +15,7 @@ namespace NomadNodes.Tests.Emulator;
 /// response, nor prevent the next start. A round sets one time, one number and one string of a state to an extreme, each in a separate
 /// import.
 /// </summary>
-public sealed class ExtremeValueTests : IAsyncLifetime, IDisposable
+public sealed class ExtremeValueTests : IAsyncLifetime
 {
     private static readonly string[] Numbers = ["9223372036854775807", "-9223372036854775808", "18446744073709551615"];
     private static readonly string[] Texts = ["\"\"", $"\"\\u0000\\uffff😀{new string('x', 5000)}\""];
@@ -43,11 +43,13 @@ public sealed class ExtremeValueTests : IAsyncLifetime, IDisposable
         },
         log: _log.Enqueue);
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
-
-    public void Dispose() => _directory.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _directory.Dispose();
+    }
 
     [Theory]
     [InlineData("1e308", 1)]

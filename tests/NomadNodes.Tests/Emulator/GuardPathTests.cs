@@ -103,8 +103,8 @@ public sealed class GuardPathTests(GuardPathTests.GuardedServer guarded) : IClas
         internal TestServer Server { get; } =
             new(settings => settings with { Seed = "demo", Control = new ControlSettings { Token = "s3cret" } });
 
-        public Task InitializeAsync() => Server.InitializeAsync();
+        public ValueTask InitializeAsync() => Server.InitializeAsync();
 
-        public Task DisposeAsync() => Server.DisposeAsync();
+        public ValueTask DisposeAsync() => Server.DisposeAsync();
     }
 }

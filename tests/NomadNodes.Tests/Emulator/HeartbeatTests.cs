@@ -13,13 +13,13 @@ public sealed class HeartbeatTests : IAsyncLifetime
         Simulation = settings.Simulation with { Seed = 7 },
     });
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Node_StaysAsItIs_IfItBeats()

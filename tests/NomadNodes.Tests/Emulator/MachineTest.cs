@@ -15,9 +15,9 @@ public abstract class MachineTest : IAsyncLifetime
 
     internal TestServer Server { get; private set; } = new(Manual);
 
-    public Task InitializeAsync() => Server.InitializeAsync();
+    public ValueTask InitializeAsync() => Server.InitializeAsync();
 
-    public Task DisposeAsync() => Server.DisposeAsync();
+    public ValueTask DisposeAsync() => Server.DisposeAsync();
 
     internal static ServerSettings Manual(ServerSettings settings) =>
         settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } };

@@ -15,13 +15,13 @@ public sealed class NodeCallTests : IAsyncLifetime
 
     public NodeCallTests() => _server = new TestServer(settings => settings, _clock);
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.RegisterAsync(more: ", \"Status\": \"ready\"");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Status_IsWritten_AndReturnsItsIndex()

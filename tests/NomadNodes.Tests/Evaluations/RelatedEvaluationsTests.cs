@@ -12,7 +12,7 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
     private readonly TestServer _server = new();
     private string _id = "";
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         _id = (await _server.SendOkAsync("PUT", "/v1/jobs", Job)).GetProperty("EvalID").GetString()!;
@@ -58,5 +58,5 @@ public sealed class RelatedEvaluationsTests : IAsyncLifetime
         Assert.Contains("related", text, StringComparison.Ordinal);
     }
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 }

@@ -14,10 +14,10 @@ public sealed class ClientLimitTests : IAsyncLifetime
 
     private TroubledServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync(
+    public async ValueTask InitializeAsync() => _server = await TroubledServer.StartAsync(
         change: settings => settings with { Http = settings.Http with { MaxConnectionsPerClient = 2 } });
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Theory]
     [InlineData("connection 101", Read)]

@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Hosting;
 /// Many clients at once. Each must get all that it would get alone. A round is one of the clients that follow, wait or read nothing at the
 /// same time.
 /// </summary>
-public sealed class CrowdTests : IAsyncLifetime, IDisposable
+public sealed class CrowdTests : IAsyncLifetime
 {
     private const int Writers = 20;
 
@@ -21,15 +21,17 @@ public sealed class CrowdTests : IAsyncLifetime, IDisposable
         Timeout = Timeout.InfiniteTimeSpan,
     };
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         _client.BaseAddress = _server.App.Address;
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
-
-    public void Dispose() => _client.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _client.Dispose();
+    }
 
     [Fact]
     public async Task Readers_SeeEveryWrite_WhileOthersReadNothing()

@@ -9,9 +9,9 @@ public sealed class AclAccessTests : IAsyncLifetime
 {
     private readonly AclServer _server = new();
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("GET", "/v1/nodes?region=mars", null, "No path to region")]

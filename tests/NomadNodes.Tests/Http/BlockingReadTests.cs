@@ -8,9 +8,9 @@ public sealed class BlockingReadTests : IAsyncLifetime
 {
     private BlockingServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await BlockingServer.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await BlockingServer.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Node_IsReadOnceBeforeItsOwnWrite_AndNeverForAnothers()

@@ -11,7 +11,7 @@ public sealed class EchoFixture : IAsyncLifetime
 
     internal RawResponse Exchange(string line, params string[] headers) => RawHttp.Exchange(App.Port, line, headers);
 
-    public async Task InitializeAsync() => _app = await EchoApp.StartAsync();
+    public async ValueTask InitializeAsync() => _app = await EchoApp.StartAsync();
 
-    public async Task DisposeAsync() => await App.DisposeAsync();
+    public async ValueTask DisposeAsync() => await App.DisposeAsync();
 }

@@ -7,9 +7,9 @@ public sealed class EmulatorPathsTests : IAsyncLifetime
 {
     private TestServer? _server;
 
-    public async Task InitializeAsync() => _server = await TestServer.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await TestServer.StartAsync();
 
-    public async Task DisposeAsync() => await _server!.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server!.DisposeAsync();
 
     [Theory]
     [InlineData("GET /_emulator", "\"Version\"")]

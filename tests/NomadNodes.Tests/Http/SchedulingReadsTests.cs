@@ -75,13 +75,13 @@ public sealed class SchedulingReadsTests : IAsyncLifetime
         { "/v1/node/pool/default/jobs?meta=x", 500, "", "Failed to parse value of \"meta\" (x) as a bool: " },
     };
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.App.Cluster.Store.WriteAsync(write => write.PutWeb());
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [MemberData(nameof(Reads))]

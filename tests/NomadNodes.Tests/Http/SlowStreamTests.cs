@@ -19,10 +19,10 @@ public sealed class SlowStreamTests : IAsyncLifetime
 
     private TestServer Server => _server!;
 
-    public async Task InitializeAsync() => _server = await TestServer.StartAsync(
+    public async ValueTask InitializeAsync() => _server = await TestServer.StartAsync(
         settings => TestServer.WithoutSimulation(settings) with { Events = new EventSettings { BufferSize = 1 } }, streamTime: _realTime);
 
-    public async Task DisposeAsync() => await Server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await Server.DisposeAsync();
 
     [Fact]
     public async Task Stream_IsDropped_IfItsClientDoesNotRead_AndOthersGoOn()

@@ -10,14 +10,14 @@ public sealed class JobActionsApiTests : IAsyncLifetime
 {
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await TestServer.StartAsync(settings =>
             settings with { Simulation = new SimulationSettings { SchedulingDelay = TimeSpan.FromSeconds(60) } });
         await RegisterAsync("web", "");
     }
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Evaluate_MovesTheIndexOfAllocations()

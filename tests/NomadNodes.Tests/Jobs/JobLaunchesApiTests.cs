@@ -9,7 +9,7 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
 {
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
         await _server.SendOkAsync(
@@ -18,7 +18,7 @@ public sealed class JobLaunchesApiTests : IAsyncLifetime
             $$"""{"Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready", "Datacenter": "dc1"}], "Fill": true}""");
     }
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Dispatch_TakesTheBodyAsThePayload()

@@ -18,7 +18,7 @@ public sealed class JobListQueryTests : IAsyncLifetime
     private readonly CurrentMode _mode = new(new ServerSettings());
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
-    public Task InitializeAsync() => _store.WriteAsync(write =>
+    public async ValueTask InitializeAsync() => await _store.WriteAsync(write =>
     {
         Put(write, "default", "api", "gpu");
         Put(write, "default", "apx", "default");
@@ -120,10 +120,10 @@ public sealed class JobListQueryTests : IAsyncLifetime
             ["Exact NodePools gpu", "Exact Jobs gpu", "Exact JobSummaries gpu"],
             Watched(PoolJobs("gpu", new("*", "", "", false, Whole))));
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _store.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     private static void Put(WriteTransaction write, string ns, string id, string pool)

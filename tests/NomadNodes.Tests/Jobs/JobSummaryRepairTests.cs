@@ -11,7 +11,7 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
     private readonly TestServer _server =
         new(settings => settings with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.RegisterAsync(more: """, "Status": "ready" """);
@@ -22,7 +22,7 @@ public sealed class JobSummaryRepairTests : IAsyncLifetime
             """);
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Reconcile_CountsAllocationsAgain()

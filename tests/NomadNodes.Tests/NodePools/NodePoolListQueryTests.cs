@@ -16,7 +16,7 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     /// <summary>Besides the built-in ones: a-1, a-2, a_3 and b.</summary>
-    public Task InitializeAsync() => _store.WriteAsync(write =>
+    public async ValueTask InitializeAsync() => await _store.WriteAsync(write =>
     {
         var index = write.NextIndex();
         foreach (var name in new[] { "b", "a_3", "a-2", "a-1" })
@@ -80,10 +80,10 @@ public sealed class NodePoolListQueryTests : IAsyncLifetime
             (error?.Status, error?.Text));
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _store.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     private static IEnumerable<string?> Names(ListPage page)

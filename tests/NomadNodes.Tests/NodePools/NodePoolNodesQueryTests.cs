@@ -16,7 +16,7 @@ public sealed class NodePoolNodesQueryTests : IAsyncLifetime
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     /// <summary>Creates the pools blue and green with one node each.</summary>
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await PutPoolAsync("blue");
         await PutPoolAsync("green");
@@ -106,10 +106,10 @@ public sealed class NodePoolNodesQueryTests : IAsyncLifetime
             parsed.RootElement.EnumerateArray().Select(node => node.GetProperty("ID").GetString()));
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _store.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     private static WaitOutcome OutcomeIf(bool isWoken) => isWoken ? WaitOutcome.Signalled : WaitOutcome.Deadline;

@@ -6,7 +6,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Nodes;
 
 /// <summary>A request at the generated address of a node is one for its agent.</summary>
-public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
+public sealed class AddressedAgentTests : IAsyncLifetime
 {
     private const string Agent = $"/_emulator/node/{TestServer.NodeId}";
 
@@ -19,7 +19,7 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
 
     private HttpClient _machine = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.SendOkAsync("PUT", "/_emulator/nodes", $$"""
@@ -31,9 +31,11 @@ public sealed class AddressedAgentTests : IAsyncLifetime, IDisposable
         _machine = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri($"http://{host}:{_server.Port}") };
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
-
-    public void Dispose() => _machine.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _machine.Dispose();
+    }
 
     [SystemFact(Needs.AllLoopbackAddresses)]
     public async Task Self_IsThatOfAClient_AndTheServerKeepsItsOwn()

@@ -16,9 +16,9 @@ public sealed class AgentLifeTests : IAsyncLifetime
 
     private TestServer _server = new(Manual);
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("2.0", "false")]

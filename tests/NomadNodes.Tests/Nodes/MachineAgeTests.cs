@@ -16,9 +16,9 @@ public sealed class MachineAgeTests : IAsyncLifetime
         Simulation = new SimulationSettings { RejoinAfterPurge = true },
     });
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("add 1h drain 1h", 600 + (2 * Hour))]

@@ -19,7 +19,7 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
     private readonly StateStore _store = StateWrites.Open(new MemoryStorage());
 
     /// <summary>Creates the allocations. Those of the second node have its ID as the agent wrote it.</summary>
-    public Task InitializeAsync() => _store.WriteAsync(write =>
+    public async ValueTask InitializeAsync() => await _store.WriteAsync(write =>
     {
         var index = write.NextIndex();
         Put(write, 1, First, AllocClientStatus.Complete, 30);
@@ -68,10 +68,10 @@ public sealed class NodeAllocationsQueryTests : IAsyncLifetime
         Assert.Equal(1, keys.Count);
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _store.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     private static void Put(

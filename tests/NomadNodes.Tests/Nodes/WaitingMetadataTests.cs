@@ -17,7 +17,7 @@ public sealed class WaitingMetadataTests : IAsyncLifetime
     private readonly StorageDirectory _directory = new();
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await StartAsync();
         await _server.SendOkAsync(
@@ -27,7 +27,7 @@ public sealed class WaitingMetadataTests : IAsyncLifetime
         await ApplyAsTestAsync(new() { ["changed"] = "old", ["removed"] = "old" });
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _server.DisposeAsync();
         _directory.Dispose();

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>
@@ -23,5 +25,7 @@ internal static class TestedProgram
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class PublishedTheoryAttribute : TheoryAttribute
 {
-    public PublishedTheoryAttribute() => Skip = TestedProgram.IsPublished ? null : "It needs PUBLISHED_SERVER.";
+    public PublishedTheoryAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+        : base(file, line) =>
+        Skip = TestedProgram.IsPublished ? null : "It needs PUBLISHED_SERVER.";
 }

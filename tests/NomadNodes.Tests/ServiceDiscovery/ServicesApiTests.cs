@@ -14,7 +14,7 @@ public sealed class ServicesApiTests : IAsyncLifetime
 
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
         await _server.SendOkAsync(
@@ -34,7 +34,7 @@ public sealed class ServicesApiTests : IAsyncLifetime
         await AdvanceAsync();
     }
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Services_AreRegistered_WhileTheAllocationRuns()

@@ -89,5 +89,5 @@ internal sealed class LiveCluster : IAsyncDisposable
         return (alloc.DesiredStatus, alloc.ClientStatus);
     }
 
-    public ValueTask DisposeAsync() => new(_bench.DisposeAsync());
+    public ValueTask DisposeAsync() => _bench.DisposeAsync();
 }

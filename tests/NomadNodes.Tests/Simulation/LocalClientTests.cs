@@ -28,9 +28,9 @@ public sealed class LocalClientTests : IAsyncLifetime
 
     private SimulationBench Bench => _bench!;
 
-    public Task InitializeAsync() => Task.CompletedTask;
+    public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
-    public Task DisposeAsync() => Bench.DisposeAsync();
+    public ValueTask DisposeAsync() => Bench.DisposeAsync();
 
     [Fact]
     public async Task Node_Comes_WithTheTurnOfTheNextSecond()

@@ -14,13 +14,13 @@ public sealed class SameHistoryTests : IAsyncLifetime
 
     private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TestServer.StartAsync(settings => settings with
+    public async ValueTask InitializeAsync() => _server = await TestServer.StartAsync(settings => settings with
     {
         Clock = new ClockSettings { Mode = ClockMode.Manual },
         Simulation = new SimulationSettings { Seed = 7, Jitter = 0.5 },
     });
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task SameRequests_GetTheSameResponses()

@@ -65,10 +65,10 @@ internal sealed class SimulationBench : IAsyncLifetime
         where T : notnull => Services.GetRequiredService<T>();
 
     /// <summary>Starts the loop. Earlier writes are part of the initial state.</summary>
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         Get<ClusterLifecycle>().StartSimulation();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     /// <summary>Advances the clock and completes all work that is due.</summary>
@@ -82,7 +82,7 @@ internal sealed class SimulationBench : IAsyncLifetime
 
     public Task SettleAsync() => Loop.SettleAsync(default).WaitAsync(Timeouts.Long);
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await _scope.DisposeAsync();
         await _root.DisposeAsync();

@@ -335,7 +335,7 @@ public sealed class SimulationLoopTests
         }));
         await inside.Task.WaitAsync(Timeouts.Long);
 
-        await bench.DisposeAsync().WaitAsync(Timeouts.Long);
+        await bench.DisposeAsync().AsTask().WaitAsync(Timeouts.Long);
     }
 
     private static async Task<SimulationBench> StartAsync(params ISimulationComponent[] parts)

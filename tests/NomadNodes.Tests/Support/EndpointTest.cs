@@ -34,13 +34,13 @@ public abstract class EndpointTest : IAsyncLifetime
 
     private string DataDirectory => Path.Combine(_folder, "data");
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await File.WriteAllTextAsync(SeedFile, Seed);
         Client = StartProgram();
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         await StopProgramAsync();
         Directory.Delete(_folder, recursive: true);

@@ -5,7 +5,7 @@ public abstract class ServerTest : IAsyncLifetime
 {
     internal TestServer Server { get; } = new();
 
-    public Task InitializeAsync() => Server.InitializeAsync();
+    public ValueTask InitializeAsync() => Server.InitializeAsync();
 
-    public Task DisposeAsync() => Server.DisposeAsync();
+    public ValueTask DisposeAsync() => Server.DisposeAsync();
 }

@@ -77,7 +77,7 @@ public sealed class TestServer : IAsyncLifetime
         return server;
     }
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _app = await (AddServices is null ? ServerApp.StartAsync(_options, _log) : ServerApp.HostAsync(_options, host =>
         {
@@ -89,7 +89,7 @@ public sealed class TestServer : IAsyncLifetime
         _client = ClientOf(_app.ClientAddress);
     }
 
-    public async Task DisposeAsync()
+    public async ValueTask DisposeAsync()
     {
         Client.Dispose();
         await App.DisposeAsync();

@@ -29,7 +29,7 @@ public sealed class LinuxListTests : IAsyncLifetime
 
     private readonly TestServer _server = new(settings => settings with { Clock = new() { Mode = ClockMode.Manual } });
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         var nodes = Enumerable.Range(0, 400).Select(number => new
@@ -47,7 +47,7 @@ public sealed class LinuxListTests : IAsyncLifetime
         await ManualCluster.AdvanceAsync(_server, "1m");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("2.0")]

@@ -12,14 +12,14 @@ public sealed class HistoryAfterReplacementTests : IAsyncLifetime
     private readonly TestServer _server = new(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
     private string[] _nodes = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         await _server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");
         _nodes = [.. (await _server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!)];
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("restore")]

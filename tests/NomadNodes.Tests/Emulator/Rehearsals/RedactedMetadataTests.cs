@@ -18,13 +18,13 @@ public sealed class RedactedMetadataTests : IAsyncLifetime
 
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await ManualCluster.StartAsync();
         await Copies.LoadAsync(_server, Cluster);
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("Name == a or Meta.shard_key == eu", "'shard_key'")]

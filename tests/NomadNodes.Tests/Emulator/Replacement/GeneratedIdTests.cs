@@ -12,9 +12,9 @@ public sealed class GeneratedIdTests : IAsyncLifetime
 
     private readonly TestServer _server = new(Seeded);
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task AfterARestoreAsNomad()

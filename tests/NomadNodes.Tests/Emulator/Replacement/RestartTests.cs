@@ -97,7 +97,7 @@ public sealed class RestartTests : IDisposable
             return server.App.Stopping.IsCancellationRequested;
         });
 
-        var error = await Assert.ThrowsAsync<StorageException>(server.DisposeAsync);
+        var error = await Assert.ThrowsAsync<StorageException>(() => server.DisposeAsync().AsTask());
         Assert.Contains(_directory.Path, error.Message, StringComparison.Ordinal);
     }
 

@@ -15,9 +15,9 @@ public sealed class StateTests : IAsyncLifetime
 
     private readonly TestServer _server = new(settings => settings, new FakeTimeProvider(TestTime.Start));
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Export_SaysEverything()

@@ -10,9 +10,9 @@ public sealed class DemoSeedTests : IAsyncLifetime
 {
     private readonly TestServer _server = new(settings => settings with { Seed = "demo" });
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     /// <summary>If this fails, demo.json leaves out a member that has a default value. Write the value there.</summary>
     [Fact]

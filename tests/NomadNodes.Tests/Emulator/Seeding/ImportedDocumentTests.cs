@@ -15,9 +15,9 @@ public sealed class ImportedDocumentTests : IAsyncLifetime
     private readonly TestServer _server = Manual();
     private readonly TestServer _source = Manual();
 
-    public Task InitializeAsync() => Task.WhenAll(_server.InitializeAsync(), _source.InitializeAsync());
+    public async ValueTask InitializeAsync() => await Task.WhenAll(_server.InitializeAsync().AsTask(), _source.InitializeAsync().AsTask());
 
-    public Task DisposeAsync() => Task.WhenAll(_server.DisposeAsync(), _source.DisposeAsync());
+    public async ValueTask DisposeAsync() => await Task.WhenAll(_server.DisposeAsync().AsTask(), _source.DisposeAsync().AsTask());
 
     [Fact]
     public async Task StubsOfNodes_KeepAddressVersionAndDrain()

@@ -15,9 +15,9 @@ public sealed class WholeObjectTests : IAsyncLifetime
 
     private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await ManualCluster.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await ManualCluster.StartAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task ListedAllocation_HasTheResourcesAndNetworkStatusOfItsOriginal()

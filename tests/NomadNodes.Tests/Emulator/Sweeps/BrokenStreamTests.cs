@@ -16,9 +16,9 @@ public sealed class BrokenStreamTests : IAsyncLifetime
 
     private readonly TestServer _server = new(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } });
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Runs_AreListedOnlyForStreams_AndOnlyIfTheyAreNamed()

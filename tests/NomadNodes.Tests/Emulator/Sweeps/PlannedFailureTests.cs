@@ -15,10 +15,10 @@ public sealed class PlannedFailureTests : IAsyncLifetime
 
     private TroubledServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync(
+    public async ValueTask InitializeAsync() => _server = await TroubledServer.StartAsync(
         change: settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual, Waits = ClockWaits.Real } });
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Points_AreTheFirstTwoWrites_AndTheFirstReadOrWatch()
@@ -155,7 +155,7 @@ public sealed class PlannedFailureTests : IAsyncLifetime
         Assert.Equal("eligible", (await _server.GetAsync("/v1/nodes")).Json[0].GetProperty("SchedulingEligibility").GetString());
         Assert.Empty((await ShowAsync()).Injections);
 
-        _ = Record.ExceptionAsync(() => _server.SendAsync("POST", Eligibility, TroubledServer.Ineligible));
+        _ = Record.ExceptionAsync(() => _server.SendAsync("POST", Eligibility, TroubledServer.Ineligible)).AsTask();
         await Timeouts.WaitUntilAsync(() => _server.Control.Cluster.Get<ClusterFailure>().ReadCourse().NeedsClock);
     }
 

@@ -31,14 +31,14 @@ public abstract class WarningTest : IAsyncLifetime
 
     internal string[] Nodes { get; private set; } = [];
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await Server.InitializeAsync();
         await Server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 3}""");
         Nodes = [.. (await Server.SendOkAsync("GET", "/v1/nodes")).EnumerateArray().Select(node => node.GetProperty("ID").GetString()!)];
     }
 
-    public Task DisposeAsync() => Server.DisposeAsync();
+    public ValueTask DisposeAsync() => Server.DisposeAsync();
 
     internal static async Task<Seen[]> WarningsOfAsync(TestServer server) =>
         (await server.SendOkAsync("GET", "/_emulator/warnings")).GetProperty("Warnings").Deserialize<Seen[]>()!;

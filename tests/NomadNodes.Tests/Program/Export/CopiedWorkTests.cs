@@ -15,13 +15,13 @@ public sealed class CopiedWorkTests : IAsyncLifetime
 
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await ManualCluster.StartAsync("1.11");
         await AddNodeAsync(_server, members: """ "Name": "a",""");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task SchedulerConfiguration_IsKept()

@@ -9,7 +9,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Program.Export;
 
 /// <summary>Our server stands for the real cluster. Another server starts with its export.</summary>
-public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
+public sealed partial class ExportCommandTests : IAsyncLifetime
 {
     private const string Root = "5ec4e7a0-0000-4000-8000-000000000002";
 
@@ -21,15 +21,17 @@ public sealed partial class ExportCommandTests : IAsyncLifetime, IDisposable
         new(settings => settings with { Seed = "demo", Simulation = new SimulationSettings { Mode = SimulationMode.Manual } });
     private readonly StorageDirectory _folder = new();
 
-    public Task InitializeAsync()
+    public ValueTask InitializeAsync()
     {
         Directory.CreateDirectory(_folder.Path);
         return _server.InitializeAsync();
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _folder.Dispose();
+    }
 
     [Fact]
     public async Task Export_IsASeed_AndTheListsAgree()

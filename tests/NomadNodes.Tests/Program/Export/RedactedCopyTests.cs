@@ -34,7 +34,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
 
     private TestServer _server = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await ManualCluster.StartAsync("1.11");
         await LoadAsync(_server, Cluster);
@@ -42,7 +42,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
         await AdvanceAsync(_server, "1m");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Metadata_LosesTheValues_ThatNoJobOfTheSeedRefersTo()

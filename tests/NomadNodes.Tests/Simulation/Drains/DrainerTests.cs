@@ -18,7 +18,7 @@ public sealed class DrainerTests : IAsyncLifetime
 
     private StateStore Store => _bench.Store;
 
-    public Task InitializeAsync() => _bench.InitializeAsync();
+    public ValueTask InitializeAsync() => _bench.InitializeAsync();
 
     [Fact]
     public async Task Drain_EndsAfterTheDelay_AndNotBefore()
@@ -167,7 +167,7 @@ public sealed class DrainerTests : IAsyncLifetime
         Assert.False(IsDraining(1));
     }
 
-    public Task DisposeAsync() => _bench.DisposeAsync();
+    public ValueTask DisposeAsync() => _bench.DisposeAsync();
 
     private static SimulationBench CreateBench() =>
         SimulationBench.With<Drainer>(new ServerSettings { Simulation = new SimulationSettings { DrainDelay = Delay } });

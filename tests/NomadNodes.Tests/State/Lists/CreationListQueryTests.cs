@@ -40,7 +40,7 @@ public sealed class CreationListQueryTests : IAsyncLifetime
         }
     }
 
-    public Task InitializeAsync() => _store.WriteAsync(write =>
+    public async ValueTask InitializeAsync() => await _store.WriteAsync(write =>
     {
         var random = new Random(3);
         for (var i = 0; i < Allocs; i++)
@@ -120,10 +120,10 @@ public sealed class CreationListQueryTests : IAsyncLifetime
         Assert.True(pieces.Count < 10, $"{pieces.Count} pieces for {Allocs} rows.");
     }
 
-    public Task DisposeAsync()
+    public ValueTask DisposeAsync()
     {
         _store.Dispose();
-        return Task.CompletedTask;
+        return ValueTask.CompletedTask;
     }
 
     private (string Ids, string? NextToken) LongWay(string ns, string prefix, bool isFiltered, ListOptions options)

@@ -11,9 +11,9 @@ public sealed class ConditionTests : IAsyncLifetime
 
     private TroubledServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await TroubledServer.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Theory]
     [InlineData("PUT", "/_emulator/condition")]

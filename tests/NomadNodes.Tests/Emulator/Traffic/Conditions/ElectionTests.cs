@@ -8,9 +8,9 @@ public sealed class ElectionTests : IAsyncLifetime
 {
     private TroubledServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await TroubledServer.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task OnAFollower_OnlyQueriesThatWaitOnTheLeaderFail()

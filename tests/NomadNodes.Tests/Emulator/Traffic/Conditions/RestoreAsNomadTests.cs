@@ -7,7 +7,7 @@ public sealed class RestoreAsNomadTests : IAsyncLifetime
     private TroubledServer _server = null!;
     private Reply _saved = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         _server = await TroubledServer.StartAsync();
         _saved = await _server.GetAsync("/v1/nodes");
@@ -16,7 +16,7 @@ public sealed class RestoreAsNomadTests : IAsyncLifetime
         await _server.SendAsync("PUT", "/v1/node/pool/late", """{"Name": "late"}""");
     }
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task IndexGoesBack_AndAQueryThatWaitsGetsTheNextWrite()

@@ -11,9 +11,9 @@ public sealed class FaultDelayTests : IAsyncLifetime
 
     public FaultDelayTests() => _server = new TestServer(settings => settings, _time);
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData("Delay")]

@@ -12,9 +12,9 @@ public sealed class FaultTroubleTests : IAsyncLifetime
 
     private TroubledServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await TroubledServer.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Theory]
     [InlineData("""{"AfterWrite": true, "Status": 500, "Text": "lost", "Count": 1}""", "lost")]

@@ -12,9 +12,9 @@ public sealed class TimedTroubleTests : IAsyncLifetime
 
     private TroubledServer _server = null!;
 
-    public async Task InitializeAsync() => _server = await TroubledServer.StartAsync();
+    public async ValueTask InitializeAsync() => _server = await TroubledServer.StartAsync();
 
-    public async Task DisposeAsync() => await _server.DisposeAsync();
+    public async ValueTask DisposeAsync() => await _server.DisposeAsync();
 
     [Fact]
     public async Task Rule_EndsAfterItsTime_AndStaysInTheList()

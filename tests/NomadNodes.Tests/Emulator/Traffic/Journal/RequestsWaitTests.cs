@@ -14,9 +14,9 @@ public sealed class RequestsWaitTests : IAsyncLifetime
 
     public RequestsWaitTests() => _server = new TestServer(settings => settings, _time);
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Wait_EndsAtOnce_IfTheRequestsAreThere()

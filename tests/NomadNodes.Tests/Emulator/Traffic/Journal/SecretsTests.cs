@@ -22,13 +22,13 @@ public sealed class SecretsTests : IAsyncLifetime
 
     private JsonElement _boss;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {
         await _server.InitializeAsync();
         _boss = await _server.SendOkAsync("PUT", "/v1/acl/bootstrap");
     }
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Fact]
     public async Task Token_IsShownAsItsAccessor()

@@ -18,9 +18,9 @@ public sealed class SendQueuesTests : IAsyncLifetime
 
     private OpenRequests Requests => _server.Cluster.Get<OpenRequests>();
 
-    public Task InitializeAsync() => _server.InitializeAsync();
+    public ValueTask InitializeAsync() => _server.InitializeAsync();
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [SystemFact(Needs.TcpInfo)]
     public Task Step_WaitsForAResponseThatTheSystemHoldsBack() => WaitsForAPacedResponseAsync("keep-alive");

@@ -12,10 +12,10 @@ public sealed class WaitForThreadsTests : IAsyncLifetime
     private readonly FakeTimeProvider _real = new(TestTime.Start);
     private TestServer _server = null!;
 
-    public async Task InitializeAsync() => _server =
+    public async ValueTask InitializeAsync() => _server =
         await TestServer.StartAsync(settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } }, time: _real);
 
-    public Task DisposeAsync() => _server.DisposeAsync();
+    public ValueTask DisposeAsync() => _server.DisposeAsync();
 
     [Theory]
     [InlineData(null, 1000)]
