@@ -328,10 +328,14 @@ class SavedOutput(ServerCase):
         return sorted(self.get("/v1/nodes"), key=lambda node: node["CreateIndex"])
 
 
+def export_of(release: str) -> bytes:
+    return lzma.decompress((pathlib.Path(__file__).parent / release / "export.json.xz").read_bytes())
+
+
 class Export(ServerCase):
     """The file that `nomadnodes export --allocations` of 0.17.1 has written."""
 
-    file = lzma.decompress((pathlib.Path(__file__).parent / "0.17.1" / "export.json.xz").read_bytes())
+    file = export_of("0.17.1")
 
     def test_every_value_is_loaded(self) -> None:
         self.assertNotIn("Warnings", self.load(self.file, Simulation="manual"))
@@ -360,6 +364,12 @@ class Export(ServerCase):
         record.pop("Evaluate", None)
         (record.get("Scaling") or {}).pop("ID", None)
         return record
+
+
+class ExportWithRedactedMetadata(Export):
+    """The file that `nomadnodes export --keep team` of 0.20.0 has written. It has allocations by default."""
+
+    file = export_of("0.20.0")
 
 
 if __name__ == "__main__":
