@@ -18,10 +18,28 @@ internal sealed class RunStory(
     CurrentMode mode)
 {
     /// <summary>Writes what has gone wrong in the run. The text is empty if nothing has.</summary>
+    public string Write() => Write(FindRequests(), shown: []);
+
+    /// <summary>
+    /// Also says if the service has sent nothing. A sweep's story does not, because it can be of a cluster that the test has not used.
+    /// </summary>
     /// <param name="shown">Lines that the reader gets anyway. Their warnings and hints are not repeated.</param>
-    public string Write(params IReadOnlyList<string> shown)
+    public string WriteForCheck(IReadOnlyList<string> shown)
     {
-        var requests = new RequestFindings(journal, clock.GetUtcNow(), open.Begun - open.Ended).ToView();
+        var requests = FindRequests();
+        var story = Write(requests, shown);
+        if (requests.Last is null && journal.Capacity > 0)
+        {
+            return $"{story}\n{ExplanationText.NoRequest}".TrimStart();
+        }
+
+        return story;
+    }
+
+    private ServiceRequests FindRequests() => new RequestFindings(journal, clock.GetUtcNow(), open.Begun - open.Ended).ToView();
+
+    private string Write(ServiceRequests requests, IReadOnlyList<string> shown)
+    {
         return ExplanationText.OfRun(
             disturbances.Read(),
             requests,

@@ -20,7 +20,7 @@ internal sealed class CheckResponses(RunStory story, ServerSweep sweep, ClusterN
     public ControlError Fail(HttpRequest request, IReadOnlyList<string> lines)
     {
         sweep.Checks?.Note(IdOf(request), $"{request.Path} ({lines[0].TrimEnd('.', ':')})");
-        return ControlError.Unmet(lines, story.Write(shown: lines));
+        return ControlError.Unmet(lines, story.WriteForCheck(shown: lines));
     }
 
     private string IdOf(HttpRequest request) => $"{cluster.Value} {RawTarget.Of(request.HttpContext)}";

@@ -11,6 +11,7 @@ namespace NomadNodes.Tests.Emulator;
 public sealed class FailedCheckTests : WarningTest
 {
     private const string Unmet = "/_emulator/history/check/drained-before-removal";
+    private const string NoRequest = "The journal has no request of a service.";
     private const string NotOpenedAgain = "These streams and watches have ended, and were not opened again:";
 
     [Fact]
@@ -53,7 +54,18 @@ public sealed class FailedCheckTests : WarningTest
             line => Assert.Equal("These may be mistakes:", line),
             line => Assert.StartsWith("  purged-while-alive", line, StringComparison.Ordinal));
         await Server.SendOkAsync("POST", "/_emulator/reset");
-        Assert.Null(await ExplanationAsync(Server));
+        Assert.Equal(NoRequest, await ExplanationAsync(Server));
+    }
+
+    [Fact]
+    public async Task SilentService_IsNamed_UntilItsFirstRequest()
+    {
+        await using var server = await TestServer.StartAsync();
+        Assert.Equal(NoRequest, await ExplanationAsync(server));
+
+        await server.SendOkAsync("GET", "/v1/nodes");
+
+        Assert.Null(await ExplanationAsync(server));
     }
 
     [Fact]
