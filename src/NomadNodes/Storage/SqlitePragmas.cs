@@ -22,7 +22,8 @@ internal static class SqlitePragmas
     /// Opens a separate connection without pooling. If the database is locked, SQLite itself waits, which is faster than the loop of the
     /// driver.
     /// </summary>
-    internal static SqliteConnection Connect(string file, Durability synchronous)
+    /// <param name="keepsLog">The first value of <see cref="KeepLogOnClose"/>.</param>
+    internal static SqliteConnection Connect(string file, Durability synchronous, bool keepsLog = false)
     {
         SqliteLibrary.Load();
         var text = new SqliteConnectionStringBuilder
@@ -36,6 +37,7 @@ internal static class SqlitePragmas
         try
         {
             connection.Open();
+            connection.KeepLogOnClose(keepsLog);
             connection.Run($"PRAGMA busy_timeout = {BusyTimeoutMilliseconds}; PRAGMA synchronous = {(int)synchronous};");
             // On macOS, fsync leaves the data in the cache of the drive. Other systems ignore these settings.
             connection.Run("PRAGMA fullfsync = ON; PRAGMA checkpoint_fullfsync = ON;");
@@ -46,6 +48,13 @@ internal static class SqlitePragmas
             connection.Dispose();
             throw;
         }
+    }
+
+    /// <summary>By default, the last connection that closes moves the write-ahead log into the database, and deletes it.</summary>
+    internal static void KeepLogOnClose(this SqliteConnection connection, bool keepsLog)
+    {
+        var result = raw.sqlite3_db_config(connection.Handle, raw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, keepsLog ? 1 : 0, out _);
+        SqliteException.ThrowExceptionForRC(result, connection.Handle);
     }
 
     /// <summary>Configures the connection of the writer: its cache, and the page size of a new file.</summary>

@@ -49,7 +49,8 @@ internal sealed class SqliteStorage : IStateStorage
 
             var logState = WriteAheadLog.Inspect(_file);
             _watch = Own(new FileWatch(_file));
-            Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous));
+            // A start that fails must leave the log of a killed server. Without it, the next start would warn of lost writes.
+            Connection = Own(SqlitePragmas.Connect(_file, options.Synchronous, keepsLog: WriteAheadLog.HasContent(_file)));
             _mark = new LogMark(Connection, _file, log);
             _mark.Check(logState);
             if (logState != LogState.Whole)
@@ -108,6 +109,7 @@ internal sealed class SqliteStorage : IStateStorage
         {
             Connection.EnterLogMode(_file);
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
+            Connection.KeepLogOnClose(false);
             Own(new FinalCheckpoint(Connection, _log, isInPlace: () => !_watch.IsMissing && !_logWatch.IsMissing));
         }
         catch (SqliteException e)

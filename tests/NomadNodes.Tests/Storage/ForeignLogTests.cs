@@ -22,6 +22,7 @@ public sealed class ForeignLogTests : IDisposable
         var error = Assert.Throws<StorageException>(_killed.Reload).Message;
 
         Assert.Contains("nomadnodes.db-wal' does not belong to", error, StringComparison.Ordinal);
+        Assert.Contains("Move the log and 'nomadnodes.db-shm'", error, StringComparison.Ordinal);
         Assert.Equal(backup, _killed.ReadDatabase());
         Assert.Equal(log, File.ReadAllBytes(WriteAheadLog.Of(_killed.Database)));
         File.Delete(WriteAheadLog.Of(_killed.Database));
@@ -36,6 +37,24 @@ public sealed class ForeignLogTests : IDisposable
         WriteAndKill();
 
         Assert.Equal(["a 1 1 {}", "b 2 2 {}"], _killed.Reload().Tables[StateTables.Nodes].Describe());
+    }
+
+    [Fact]
+    public void StartThatFails_LeavesTheFilesOfAKilledServer()
+    {
+        WriteAndKill();
+        var database = _killed.ReadDatabase();
+        var log = File.ReadAllBytes(WriteAheadLog.Of(_killed.Database));
+
+        using (var notAccepted = _killed.Open())
+        {
+            notAccepted.Load();
+        }
+
+        Assert.Equal(database, _killed.ReadDatabase());
+        Assert.Equal(log, File.ReadAllBytes(WriteAheadLog.Of(_killed.Database)));
+        Assert.Empty(_killed.WarningsOfStart());
+        Assert.False(File.Exists(WriteAheadLog.Of(_killed.Database)));
     }
 
     [Fact]
