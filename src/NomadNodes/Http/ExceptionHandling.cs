@@ -17,8 +17,14 @@ internal sealed partial class ExceptionHandling(ILogger<ExceptionHandling> logge
         {
             await next(context);
         }
-        catch (Exception) when (context.RequestAborted.IsCancellationRequested)
+        catch (Exception failure) when (context.RequestAborted.IsCancellationRequested || failure is ConnectionResetException)
         {
+            if (failure is ConnectionResetException)
+            {
+                // A read of the body fails before RequestAborted is set. Kestrel would try to read the rest, and log an error.
+                context.Abort();
+            }
+
             // The client closed the connection, so errors that follow from that cannot be reported to it.
             UnappliedWrite.Mark(context);
             var path = PathOf(context);

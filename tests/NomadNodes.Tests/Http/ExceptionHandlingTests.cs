@@ -1,5 +1,6 @@
 using System.Text;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using NomadNodes.Http;
@@ -74,6 +75,27 @@ public sealed class ExceptionHandlingTests
 
         Assert.Equal((413, "text/plain; charset=utf-8"), (response.Status, response.Header("Content-Type")));
         Assert.DoesNotContain(app.Log.Entries, entry => entry.Level >= LogLevel.Error);
+    }
+
+    // With a real reset, chance decides whether RequestAborted is set first.
+    [Fact]
+    public async Task ClientThatResetsWithinItsBody_IsNoError()
+    {
+        var ended = new TaskCompletionSource();
+        await using var app = await EchoApp.StartAsync(endpoints => endpoints.MapPut("/v1/nodes", Task (HttpContext context) =>
+        {
+            context.Response.OnCompleted(() =>
+            {
+                ended.SetResult();
+                return Task.CompletedTask;
+            });
+            throw new ConnectionResetException("Connection reset by peer");
+        }));
+
+        Assert.ThrowsAny<IOException>(() => RawHttp.Exchange(app.Port, "PUT /v1/nodes", "Content-Length: 99"));
+        await ended.Task;
+
+        Assert.DoesNotContain(app.Log.Entries, entry => entry.Level >= LogLevel.Warning);
     }
 
     [Fact]
