@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using NomadNodes.Emulator.Rehearsals;
 using NomadNodes.Http;
 using NomadNodes.Model;
 
@@ -44,7 +43,7 @@ internal sealed partial class SeedSecrets(bool keepsAll, IReadOnlyCollection<str
             Visit(layer.Value, TextRule.Map(key => RuleOf("meta", key)));
         }
 
-        Visit(node[nameof(Node.Attributes)], TextRule.Map(key => RedactedMetadata.Includes(key) ? RuleOf("attr", key) : TextRule.Kept));
+        Visit(node[nameof(Node.Attributes)], TextRule.Map(key => CloudMetadata.Includes(key) ? RuleOf("attr", key) : TextRule.Kept));
         return _redacted > before;
 
         TextRule RuleOf(string map, string key) => _references.ContainsKey($"{map}.{key}") ? TextRule.Kept : TextRule.Metadata.Of(key);

@@ -7,9 +7,6 @@ namespace NomadNodes.Emulator.Rehearsals;
 /// <summary>Finds a filter that can select other nodes in a copy than in its original, because the export has redacted metadata.</summary>
 internal static class RedactedMetadata
 {
-    /// <summary>Gets whether an attribute counts as metadata. Nomad: on Google's cloud, these have the machine's startup script.</summary>
-    public static bool Includes(string attribute) => attribute.Contains("platform.gce.attr.", StringComparison.Ordinal);
-
     /// <summary>Returns null if the filter reads no redacted value.</summary>
     /// <param name="filter">A valid filter.</param>
     /// <param name="nodes">All nodes of the cluster.</param>
@@ -19,7 +16,7 @@ internal static class RedactedMetadata
         // The computed class is a hash of the metadata and the attributes.
         var readsClass = expression.Compares(nameof(Node.ComputedClass));
         var keys = ReadKeys(nameof(Node.Meta), node => node.Meta)
-            .Union(ReadKeys(nameof(Node.Attributes), node => node.Attributes).Where(Includes))
+            .Union(ReadKeys(nameof(Node.Attributes), node => node.Attributes).Where(CloudMetadata.Includes))
             .Order(StringComparer.Ordinal)
             .ToList();
         return keys.Count == 0

@@ -88,11 +88,33 @@ public sealed class SeedSecretsTests
         Assert.Equal(["other"], secrets.RedactedKeys);
     }
 
+    [Theory]
+    [InlineData("/health", "/health")]
+    [InlineData("${node.datacenter}", "${node.datacenter}")]
+    [InlineData("${meta.team}=hush", "${meta.team}")]
+    [InlineData("/a,/b", "/a")]
+    [InlineData("/a hush", "/a")]
+    [InlineData("=hush", "=")]
+    [InlineData(" hush", "=")]
+    public void TagWithoutAName_IsListed_AndCanBeKept(string tag, string key)
+    {
+        var text = JobWith($$"""{"Services":[{"Tags":["{{tag}}"]}]}""");
+        var listing = new SeedSecrets(keepsAll: false, []);
+        var kept = JsonNode.Parse(text)!.AsObject();
+
+        listing.RedactJob(JsonNode.Parse(text)!.AsObject());
+        new SeedSecrets(keepsAll: false, [key]).RedactJob(kept);
+
+        Assert.Equal([key], listing.RedactedKeys);
+        Assert.Equal(text, kept.ToJsonString());
+    }
+
     [Fact]
-    public void AttributesOfGooglesCloud_CountAsMetadata()
+    public void FreeAttributesOfClouds_CountAsMetadata()
     {
         const string Node = """
             {"Attributes":{"os.name":"debian","platform.gce.attr.startup-script":"hush","unique.platform.gce.attr.key":"hush",
+             "platform.azure.tag.join":"hush","unique.platform.azure.tag.key":"hush","platform.azure.location":"westeurope",
              "platform.gce.attr.role":"web","platform.gce.attr.team":"shop"},"Meta":{"platform.gce.attr.role":"hush"}}
             """;
         var node = JsonNode.Parse(Node)!.AsObject();
