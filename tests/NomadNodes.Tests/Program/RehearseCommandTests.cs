@@ -132,16 +132,34 @@ public sealed class RehearseCommandTests : IDisposable
     [Theory]
     [InlineData("Status == ready", 0)]
     [InlineData("Name == none", 1)]
-    public async Task MisspelledFieldOfTheSeed_IsNamed(string filter, int expected)
+    public async Task UnknownFieldOfTheSeed_IsNamed(string filter, int expected)
     {
         var file = Path.Combine(_directory.Path, "cluster.json");
-        await File.WriteAllTextAsync(file, """{"Fill": true, "Nodes": [{"Name": "a", "Status": "ready", "NodeClas": "old"}]}""");
+        await File.WriteAllTextAsync(file, """{"Fill": true, "Nodes": [{"Name": "a", "Status": "ready", "Newer": "old"}]}""");
 
         var (code, output, errors) = await RunAsync("--seed", file, "--drain", filter, "--runs", "1", "--json");
 
         Assert.Equal(expected, code);
-        Assert.Matches(@"\Anomadnodes: warning: Seed .*NodeClas.* Did you mean NodeClass\?", errors);
-        Assert.DoesNotContain("NodeClas", output, StringComparison.Ordinal);
+        Assert.Matches(@"\Anomadnodes: warning: Seed .*Newer: is not a known field", errors);
+        Assert.DoesNotContain("Newer", output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("""{"Nodes": [{"Name": "a", OTHERS "NodeClas": "old"}]}""", 0, "NodeClass")]
+    [InlineData("""{"Nodes": [{"Name": "a", OTHERS "NodeClas": "old"}]}""", 30, "NodeClass")]
+    [InlineData("""{"Fleet": {"Count": 1, "Template": {"NodeClas": "old"}}}""", 0, "NodeClass")]
+    [InlineData("""{"Job": {"ID": "a", "Constraint": [], "TaskGroups": [{"Name": "g", "Tasks": [{"Name": "t"}]}]}}""", 0, "Constraints")]
+    [InlineData("""{"Jobs": [{"Job": {"ID": "a", "TaskGroups": [{"Name": "g", "Cuont": 2, "Tasks": [{"Name": "t"}]}]}}]}""", 0, "Count")]
+    public async Task MisspelledFieldOfTheSeed_IsRefused(string seed, int otherWarnings, string name)
+    {
+        var others = string.Concat(Enumerable.Range(0, otherWarnings).Select(number => $"\"Newer{number}\": 1,"));
+        var file = Path.Combine(_directory.Path, "cluster.json");
+        await File.WriteAllTextAsync(file, seed.Replace("OTHERS", others, StringComparison.Ordinal));
+
+        var (code, output, errors) = await RunAsync("--seed", file, "--drain", "Name != b");
+
+        Assert.Equal((1, ""), (code, output));
+        Assert.Matches($@"(?s)Did you mean {name}\?.*Correct its name", errors);
     }
 
     [Fact]

@@ -74,11 +74,7 @@ internal sealed partial class SeedCatalog(ServerSettings settings)
         }
 
         errors.AddRange(own.Select(error => $"Seed {path}: {error}"));
-        foreach (var warning in own.Warnings)
-        {
-            errors.Warn(warning, () => $"Seed {path}: {warning}");
-        }
-
+        errors.AddWarningsOf(own, $"Seed {path}: ");
         return document;
     }
 

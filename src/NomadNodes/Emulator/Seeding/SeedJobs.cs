@@ -36,6 +36,8 @@ internal sealed class SeedJobs(StateDocument seed, JobLimits limits)
         List<Allocation> all = [.. allocs];
         if (IsPresent(root, Job, out var single))
         {
+            // The check of the whole document sees only the jobs that are elements of Jobs.
+            MemberCheck.FindWarnings(single, ModelJson.Default.Job, Job, errors);
             ReadOne(single, Job, jobs, all, errors);
         }
 
@@ -73,6 +75,7 @@ internal sealed class SeedJobs(StateDocument seed, JobLimits limits)
         jobs.Add(job);
         if (isWrapped)
         {
+            MemberCheck.FindWarnings(inner, ModelJson.Default.Job, $"{place}.{Job}", errors);
             ReadEvaluate(element, job, place, errors);
         }
 

@@ -14,7 +14,7 @@ internal sealed class DocumentErrors : List<string>
 
     public IReadOnlyList<string> Warnings => _warnings;
 
-    /// <summary>Gets the warnings about unknown names that are similar to known ones.</summary>
+    /// <summary>Gets the warnings about unknown names that are similar to known ones. Other warnings cannot crowd them out.</summary>
     public IReadOnlyList<string> Misspellings => _misspellings;
 
     /// <summary>Adds a warning, unless the maximum number is reached.</summary>
@@ -26,16 +26,28 @@ internal sealed class DocumentErrors : List<string>
     /// <param name="isMisspelling">Returns whether the warning also belongs in <see cref="Misspellings"/>.</param>
     public void Warn(string kind, Func<string> text, Func<bool>? isMisspelling = null)
     {
-        if (_warnings.Count >= MaxWarnings || !_kinds.Add(kind))
+        if (!_kinds.Add(kind))
         {
             return;
         }
 
-        var warning = text();
-        _warnings.Add(warning);
-        if (isMisspelling?.Invoke() is true)
+        if (_warnings.Count < MaxWarnings)
         {
-            _misspellings.Add(warning);
+            _warnings.Add(text());
+        }
+
+        if (_misspellings.Count < MaxWarnings && isMisspelling?.Invoke() is true)
+        {
+            _misspellings.Add(text());
+        }
+    }
+
+    /// <summary>Adds the warnings of a part, each after a prefix that can name the part.</summary>
+    public void AddWarningsOf(DocumentErrors part, string prefix = "")
+    {
+        foreach (var warning in part.Warnings.Union(part.Misspellings))
+        {
+            Warn(warning, () => prefix + warning, () => part.Misspellings.Contains(warning));
         }
     }
 }

@@ -41,10 +41,7 @@ internal static class MemberCheck
     {
         var found = new DocumentErrors();
         Find(element, type, place, found);
-        foreach (var warning in found.Warnings)
-        {
-            errors.Warn(warning, () => warning);
-        }
+        errors.AddWarningsOf(found);
     }
 
     /// <summary>Removes the members that <see cref="Find"/> would report as unknown.</summary>
