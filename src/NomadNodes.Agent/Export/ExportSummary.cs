@@ -44,9 +44,10 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
     {
         var volumes = new UnmodelledVolumes(nodes.SelectMany(node => node.DynamicVolumes));
         var paused = IsSchedulerPaused ? " The scheduler is paused (PauseEvalBroker), so the copy places nothing." : "";
-        var count = jobs.Count(job => job.HasUnknownLength);
+        // A job that the seed has with its allocations keeps running in the copy.
+        var count = jobs.Count(job => job.HasUnknownLength && !job.HasLiveAllocations);
         var batch = count > 0
-            ? $" The length of {CountText.Of(count, "batch job")} is unknown. "
+            ? $" The length of {CountText.Of(count, "batch job")} without allocations is unknown. "
                 + "To keep such work running, start the server with a long --Simulation:BatchDuration, such as 24h."
             : "";
         return Listing("The copy lacks the unfinished or failed rollouts of these jobs", JobsWhere(job => job.IsInRollout))

@@ -30,7 +30,7 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
     public IReadOnlyList<GroupVolume> Volumes { get; } =
         [.. job.Items("TaskGroups").SelectMany(group => group.Items("Volumes")).Select(VolumeOf)];
 
-    /// <summary>Gets whether the setting Simulation:BatchDuration decides when the job ends in a copy.</summary>
+    /// <summary>Gets whether the job is batch work without a run_for.</summary>
     public bool HasUnknownLength { get; } =
         JobType.Finishes(job.Text("Type"))
         && job["Periodic"] is null
@@ -50,6 +50,8 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
     /// </summary>
     public bool WaitsWithStoppedWork =>
         _type == JobType.Batch && IsWaiting && _groups.SelectMany(WorkOf).Any(work => work.Alloc.DesiredStatus == AllocDesiredStatus.Stop);
+
+    public bool HasLiveAllocations => LiveAllocations.Any();
 
     public bool HasUnknownWork => LiveAllocations.Any(alloc => alloc.ClientStatus == AllocClientStatus.Unknown);
 

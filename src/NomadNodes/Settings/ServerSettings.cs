@@ -218,8 +218,11 @@ public sealed record SimulationSettings
     /// </summary>
     public bool? UseJobTimes { get; init; }
 
-    /// <summary>Gets the time that the tasks of batch jobs run if their config does not contain <c>run_for</c>.</summary>
-    public TimeSpan BatchDuration { get; init; } = TimeSpan.FromSeconds(10);
+    /// <summary>
+    /// Gets the time that the tasks of batch jobs run if their config does not contain <c>run_for</c>. With null, it is 10 seconds, but
+    /// a job keeps running if it was copied from a real cluster with its allocations, or if it runs at the start of a rehearsal.
+    /// </summary>
+    public TimeSpan? BatchDuration { get; init; }
 
     /// <summary>
     /// Gets the maximum random extension of a client's delays as a factor. With 0, delays are exact. With 1, they can be twice as long.
@@ -290,7 +293,7 @@ public sealed record SimulationSettings
     /// <summary>Gets whether the periodic garbage collection is off. The verdict of a rehearsal needs all that has ended.</summary>
     internal bool KeepsGarbage { get; init; }
 
-    /// <summary>Gets the batch jobs of a rehearsal whose tasks do not end after <see cref="BatchDuration"/>, or null.</summary>
+    /// <summary>Gets the batch jobs of a rehearsal whose tasks do not end without a <see cref="BatchDuration"/>, or null.</summary>
     internal IReadOnlySet<(string Namespace, string ID)>? EndlessJobs { get; init; }
 }
 

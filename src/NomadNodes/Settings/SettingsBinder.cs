@@ -107,7 +107,7 @@ public static class SettingsBinder
         StopDelay = reader.Duration("Simulation:StopDelay", defaults.StopDelay),
         MaxKillTimeout = reader.Duration("Simulation:MaxKillTimeout", defaults.MaxKillTimeout),
         UseJobTimes = reader.SwitchOrNull("Simulation:UseJobTimes"),
-        BatchDuration = reader.Duration("Simulation:BatchDuration", defaults.BatchDuration),
+        BatchDuration = reader.DurationOrNull("Simulation:BatchDuration"),
         Jitter = reader.Fraction("Simulation:Jitter", defaults.Jitter),
         MinHeartbeatTtl = reader.Duration("Simulation:MinHeartbeatTtl", defaults.MinHeartbeatTtl),
         HeartbeatGrace = reader.Duration("Simulation:HeartbeatGrace", defaults.HeartbeatGrace),

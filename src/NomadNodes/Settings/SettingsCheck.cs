@@ -65,7 +65,7 @@ internal static class SettingsCheck
         Expect(simulation.HealthyDelay.GetValueOrDefault() >= TimeSpan.Zero, "Simulation:HealthyDelay: is negative. Use 0s or more.");
         Expect(simulation.StopDelay >= TimeSpan.Zero, "Simulation:StopDelay: is negative. Use 0s or more.");
         Expect(simulation.MaxKillTimeout >= TimeSpan.Zero, "Simulation:MaxKillTimeout: is negative. Use 0s or more.");
-        Expect(simulation.BatchDuration >= TimeSpan.Zero, "Simulation:BatchDuration: is negative. Use 0s or more.");
+        Expect(simulation.BatchDuration.GetValueOrDefault() >= TimeSpan.Zero, "Simulation:BatchDuration: is negative. Use 0s or more.");
         Expect(simulation.Jitter is >= 0 and <= 10, $"Simulation:Jitter: {simulation.Jitter} is not between 0 and 10.");
         Expect(
             simulation.MinHeartbeatTtl > TimeSpan.Zero && simulation.MinHeartbeatTtl <= MaxHeartbeatTime,

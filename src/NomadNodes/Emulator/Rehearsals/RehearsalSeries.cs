@@ -24,7 +24,7 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IRehearsalClusters
 
         var drain = new DrainSpec(request.DeadlineNanoseconds, request.IgnoreSystemJobs);
         var batchJobs = JobsOfUnknownLength(saved.State);
-        var settings = options.Simulation with { KeepsGarbage = true, EndlessJobs = options.KeepsBatchRunning ? batchJobs : null };
+        var settings = options.Simulation with { KeepsGarbage = true, EndlessJobs = batchJobs };
         var count = request.RunsFor(nodes.Count);
         List<RehearsalRun> runs = [];
         foreach (var number in Enumerable.Range(1, count))
@@ -62,8 +62,8 @@ internal sealed class RehearsalSeries(StateReplacer replacer, IRehearsalClusters
     ];
 
     private static string DescribeBatchWork(int jobs, SimulationSettings settings) =>
-        $"The length of {CountText.Of(jobs, "batch job")} is unknown. " + (settings.EndlessJobs is null
-            ? $"Such work ends after {DurationText.Of(settings.BatchDuration)}, the value of Simulation:BatchDuration."
+        $"The length of {CountText.Of(jobs, "batch job")} is unknown. " + (settings.BatchDuration is { } stated
+            ? $"Such work ends after {DurationText.Of(stated)}, the value of Simulation:BatchDuration."
             : "Such work keeps running, unless --Simulation:BatchDuration gives it a length.");
 }
 
@@ -76,8 +76,6 @@ internal interface IRehearsalClusters
 
 /// <summary>What differs between the command and the endpoint.</summary>
 /// <param name="Simulation">The settings of the copies.</param>
-/// <param name="KeepsBatchRunning">Whether batch work of unknown length that runs at the start never ends by itself.</param>
 /// <param name="IgnoreSystemOption">The caller's name for the option that leaves system jobs running.</param>
 /// <param name="Progress">Receives a line when a run begins.</param>
-internal sealed record RehearsalOptions(
-    SimulationSettings Simulation, bool KeepsBatchRunning, string IgnoreSystemOption, IProgress<string>? Progress = null);
+internal sealed record RehearsalOptions(SimulationSettings Simulation, string IgnoreSystemOption, IProgress<string>? Progress = null);

@@ -26,7 +26,7 @@ internal static class RehearseControlEndpoints
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         try
         {
-            var options = new RehearsalOptions(simulation, KeepsBatchRunning: false, IgnoreSystemOption);
+            var options = new RehearsalOptions(simulation, IgnoreSystemOption);
             var outcome = await series.RunAsync(body.Value, options, ending.Token);
             return outcome.Succeeded(out var report, out var error) ? report : error;
         }

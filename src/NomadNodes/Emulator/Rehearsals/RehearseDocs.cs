@@ -27,7 +27,8 @@ internal static class RehearseDocs
               the first that loses most. `RunsWithLoss` counts the runs that lost work. The runs start the drains in different orders.
             * `Passed` is true if each run has finished without a loss, and has judged all work. `Verdict` has the result in words.
             * The copy has the cluster's version and edition, and its clients obey the [times in the jobs](clients.md#times). Batch work of
-              unknown length ends after `Simulation:BatchDuration`, and `Note` says so. It also names the jobs that were already waiting.
+              unknown length keeps running, unless `Simulation:BatchDuration` is set. `Note` says so, and names the jobs that were already
+              waiting.
             * A run ends when all drains are complete, including earlier ones, and their allocations run again or have no place. It also
               ends when `Longest` has passed on the copy's clock since its last drain started. `Drains` lists the drains that are then
               still in progress. `Finished` and `Duration` concern only the selected nodes.

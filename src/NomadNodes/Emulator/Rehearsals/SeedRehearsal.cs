@@ -37,8 +37,7 @@ internal sealed class SeedRehearsal(
         await CompleteDeploymentsAsync(cancellation);
         var longest = DueTime.Delay(Drains.Select(drain => drain.Deadline).Append(request.DeadlineNanoseconds).Max()) + AfterDeadlines;
         request.Longest = DurationText.Of(longest < ClockDriver.Longest ? longest : ClockDriver.Longest);
-        var simulation = batchDuration is { } duration ? new SimulationSettings { BatchDuration = duration } : new SimulationSettings();
-        var options = new RehearsalOptions(simulation, KeepsBatchRunning: batchDuration is null, IgnoreSystemOption, progress);
+        var options = new RehearsalOptions(new SimulationSettings { BatchDuration = batchDuration }, IgnoreSystemOption, progress);
         return await series.RunAsync(request, options, cancellation);
     }
 

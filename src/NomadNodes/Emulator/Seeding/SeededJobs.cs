@@ -2,6 +2,7 @@ using NomadNodes.Allocations;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
+using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator.Seeding;
@@ -32,7 +33,8 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
 
         if (requests.Count > 0)
         {
-            new DirectPlacement(write, newId, maxKillTimeout).Place(requests);
+            var placed = new DirectPlacement(write, newId, maxKillTimeout).Place(requests);
+            MarkCopiedBatchWork(requests, placed);
         }
 
         foreach (var job in jobs)
@@ -52,6 +54,20 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
     private static JobKey KeyOf(Job job) => new(job.Namespace, job.ID);
 
     private bool? EvaluateOf(JobKey job) => seed.Evaluates?.TryGetValue((job.Namespace, job.ID), out var value) is true ? value : null;
+
+    private void MarkCopiedBatchWork(IReadOnlyList<RequestedAllocation> requests, IReadOnlyList<Allocation> placed)
+    {
+        foreach (var (request, alloc) in requests.Zip(placed))
+        {
+            // An export and Nomad's saved output have this time, and a handwritten seed does not need it.
+            var isCopied = request.Given.CreateTime > 0;
+            if (isCopied && alloc is { IsTerminal: false, Job.Type: JobType.Batch or JobType.Sysbatch })
+            {
+                var eval = write.Evals.Find(UuidKey.Of(alloc.EvalID))!;
+                write.Evals.Put(eval with { StatusDescription = BatchLength.CopiedWork }, write.Index);
+            }
+        }
+    }
 
     private void PutWithoutAllocations(Job job)
     {

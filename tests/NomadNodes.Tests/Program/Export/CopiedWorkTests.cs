@@ -130,7 +130,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         await AdvanceAsync(_server, "1m");
 
         Assert.Equal(["'chore' g: 1 running, 0 queued"], await CountsAsync(_server));
-        Assert.Contains("--Simulation:BatchDuration", summary);
+        Assert.DoesNotContain("BatchDuration", summary);
     }
 
     [Fact]
