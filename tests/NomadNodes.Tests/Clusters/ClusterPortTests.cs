@@ -95,10 +95,12 @@ public sealed class ClusterPortTests : ClusterTest
 
     private static async Task<string> RunAsync(string address, string program, params string[] arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, Environment = { ["NOMAD_ADDR"] = address } })!;
-        var output = await process.StandardOutput.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return output.Trim();
+        var start = new ProcessStartInfo(program, arguments)
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment = { ["NOMAD_ADDR"] = address },
+        };
+        return (await Process.RunAndCaptureTextAsync(start)).StandardOutput.Trim();
     }
 }

@@ -35,7 +35,7 @@ internal static class Command
         }
 
         start.Environment["NO_PROXY"] = start.Environment["no_proxy"] = "127.0.0.1";
-        using var process = Process.Start(start)!;
+        using var process = new ChildProcess(start);
         using var timeout = new CancellationTokenSource(limit);
         try
         {

@@ -18,7 +18,7 @@ internal sealed class BackgroundCommands : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        _started.Add((block, Process.Start(start)!));
+        _started.Add((block, new ChildProcess(start)));
     }
 
     /// <summary>Waits until each command has printed the text of the page. Some commands never end.</summary>
