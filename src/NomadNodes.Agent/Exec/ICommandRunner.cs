@@ -13,6 +13,9 @@ internal interface ICommandRunner
     /// <inheritdoc cref="SweepSetup.ComparesWithCleanRun"/>
     bool ComparesWithCleanRun { get; }
 
+    /// <summary>Gets the note for a run outside a sweep in which nothing has contacted the server, or null for no note.</summary>
+    string? NoteOfUnusedServer { get; }
+
     ServerOptions OptionsFor(ServerSettings settings);
 
     /// <summary>Makes a run outside a sweep, with the streams of this process.</summary>

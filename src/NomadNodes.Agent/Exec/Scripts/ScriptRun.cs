@@ -29,6 +29,7 @@ internal sealed class ScriptRun(ServerApp server, ServerOptions options, Mistake
         var end = await server.Cluster.Scripts.EndAsync(baseline, code, atExit);
         return end with
         {
+            HasSentRequest = options.Sweep.HasPoints,
             LostWork = FindLostWork(),
             Mistakes = rules.FailingKinds(options.Mistakes),
             HungAfter = isHanging ? limit : null,

@@ -8,6 +8,9 @@ namespace NomadNodes.Emulator.Scripts;
 /// <param name="Cluster">The cluster five minutes after the exit.</param>
 internal sealed record ScriptEnd(int Code, ClusterPicture Cluster)
 {
+    /// <summary>Gets whether a request has reached Nomad's API. Only the requests that are points of a sweep count.</summary>
+    public bool HasSentRequest { get; init; }
+
     /// <summary>Gets whether the script has changed a node, a machine or a pool, even if it has undone that.</summary>
     public bool HasChanged { get; init; }
 

@@ -22,6 +22,9 @@ internal static class ScriptJudge
     private const string OtherNodes = "The count fails no run, because the script has worked on other nodes than in the clean run. "
         + "Check by hand whether it is right for those nodes.";
 
+    private const string NoRequest = "fails, because no request has reached Nomad's API. Check that it uses NOMAD_ADDR. "
+        + "Hidden requests and unknown paths do not count";
+
     // Whether a smaller group stops depends on which node the script chooses.
     private const int FewestThatCount = 2;
 
@@ -84,6 +87,9 @@ internal static class ScriptJudge
         var finding = $"exited with 0, but {counts}";
         return HasWorkedOnOtherNodes(first, clean) ? new(ScriptResult.Passed, PrintableText.Escape(finding), OtherNodes) : Fail(finding);
     }
+
+    /// <summary>Fails a script that has done nothing. One that acts only through the stand-in for ssh has sent no request.</summary>
+    public static ScriptVerdict JudgeIdleness(ScriptEnd end) => end.HasSentRequest || end.HasChanged ? Passed : Fail(NoRequest);
 
     /// <summary>Judges a run whose first start has given up, or has skipped its work.</summary>
     private static ScriptVerdict JudgeUnfinished(ScriptEnd first, ScriptEnd clean, ScriptEnd? second, ScriptEnd? cleanSecond)

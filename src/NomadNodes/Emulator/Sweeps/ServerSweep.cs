@@ -33,6 +33,18 @@ internal sealed class ServerSweep
     /// <summary>Gets or sets what keeps the results of a script's checks, or null if they are not needed.</summary>
     public SentChecks? Checks { get; set; }
 
+    /// <summary>Gets whether a request of a service has reached a point in this run.</summary>
+    public bool HasPoints
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _shapes.Count > 0;
+            }
+        }
+    }
+
     public ServiceCrash Crash { get; } = new();
 
     public FailedClusters FailedClusters { get; } = new();

@@ -59,6 +59,17 @@ public sealed class ScriptJudgeTests
     };
 
     [Theory]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, false)]
+    [InlineData(false, false, true)]
+    public void ScriptWithoutARequestOrAChange_Fails(bool hasSentRequest, bool hasChanged, bool fails)
+    {
+        var verdict = ScriptJudge.JudgeIdleness(Done with { HasSentRequest = hasSentRequest, HasChanged = hasChanged });
+
+        Assert.Equal(fails, verdict.Result is ScriptResult.Failed);
+    }
+
+    [Theory]
     [InlineData("done", null, null, null, "Passed")]
     [InlineData("b closed", null, null, null, "Passed")]
     [InlineData("error", null, null, null, "Failed exited with 3")]
