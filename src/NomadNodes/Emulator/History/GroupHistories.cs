@@ -82,17 +82,23 @@ internal sealed class GroupHistories(NodePeaks drains, NodeTroubles troubles)
     }
 
     /// <summary>Counts a whole state in place of the earlier one.</summary>
-    /// <param name="before">The earlier state, and the time at which it has ended.</param>
+    /// <param name="previous">The earlier state.</param>
+    /// <param name="previousEnd">The time at which it has ended.</param>
     /// <param name="watched">The groups that have run complete before, so that they count even if they are not complete now.</param>
     /// <param name="turnedOff">The <see cref="TurnedOff"/> of this state.</param>
     public void Load(
-        Snapshot state, (Snapshot, DateTimeOffset) before, DateTimeOffset now, IEnumerable<GroupKey> watched, IEnumerable<string> turnedOff)
+        Snapshot state,
+        Snapshot previous,
+        DateTimeOffset previousEnd,
+        DateTimeOffset now,
+        IEnumerable<GroupKey> watched,
+        IEnumerable<string> turnedOff)
     {
         _turnedOff.Clear();
         _turnedOff.UnionWith(turnedOff.Where(id => IsRunning(state.Allocs.Find(UuidKey.Of(id))?.Record)));
         foreach (var group in All)
         {
-            group.Forget(before);
+            group.Forget(previous, previousEnd);
             _changed.Add(group);
         }
 

@@ -109,12 +109,14 @@ internal sealed class GroupHistory(GroupKey key)
     public void TakeBaseline() => _course = GroupCourse.Start(Running + _stopping);
 
     /// <summary>Forgets the allocations and the job, and keeps the extremes.</summary>
-    public void Forget((Snapshot State, DateTimeOffset End) before)
+    /// <param name="previous">The state that another one replaces.</param>
+    /// <param name="end">The time at which that state has ended.</param>
+    public void Forget(Snapshot previous, DateTimeOffset end)
     {
-        (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(before.End), null, 0, 0, 0);
+        (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(end), null, 0, 0, 0);
         (IsWatched, IsInJob, Desired, Limit, LastNode) = (false, false, null, 0, "");
         _lost.Clear();
-        Shortages.End(before.End, count: 0, before.State);
+        Shortages.CutOff(end, previous);
         Shortages.ForgetMissing();
     }
 
@@ -125,7 +127,7 @@ internal sealed class GroupHistory(GroupKey key)
             Below = TimeBelow(now),
             IsWatched = IsWatched,
             IsIdle = !_hasHadCount,
-            Shortages = Shortages.Worst(now, state),
+            Worst = Shortages.Worst(now, state),
         };
 
     // A restore can set a manual clock back.
@@ -158,8 +160,10 @@ internal sealed record GroupView(
     /// <summary>Gets whether the count has always been 0.</summary>
     internal bool IsIdle { get; init; }
 
+    internal WorstShortages Worst { get; init; } = WorstShortages.None;
+
     /// <summary>The three longest times in which fewer ran than should, longest first, and then the deepest if it is another.</summary>
-    public IReadOnlyList<Shortage> Shortages { get; init; } = [];
+    public IReadOnlyList<Shortage> Shortages => Worst.ToView();
 }
 
 /// <summary>The first time at which the fewest allocations of a group ran.</summary>

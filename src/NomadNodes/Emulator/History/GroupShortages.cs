@@ -1,4 +1,3 @@
-using NomadNodes.Emulator.Binding;
 using NomadNodes.Evaluations;
 using NomadNodes.Model;
 using NomadNodes.Simulation;
@@ -9,12 +8,11 @@ namespace NomadNodes.Emulator.History;
 /// <summary>Why allocations of one task group are missing, and the worst times in which it was below its count.</summary>
 internal sealed class GroupShortages(GroupKey key)
 {
-    public const int MaxLongest = 3;
     private const int MaxCauses = 20;
 
     private readonly List<(string Name, IReadOnlyList<HistoryChange> Causes)> _missing = [];
-    private List<Shortage> _ended = [];
-    private Shortage? _open;
+    private WorstShortages _ended = WorstShortages.None;
+    private ShortPeriod? _open;
 
     /// <summary>Gets the changes of nodes that have stopped the allocations which have no running replacement.</summary>
     public IReadOnlyList<HistoryChange> Causes => Merge(_missing.SelectMany(alloc => alloc.Causes));
@@ -56,8 +54,12 @@ internal sealed class GroupShortages(GroupKey key)
             _open = _open with { Unplaced = reason, JoinedNode = node?.CreateIndex > _open.Index ? node.Name : null };
         }
 
-        _open ??= new Shortage(index, time, running, count);
-        _open = running < _open.Lowest ? _open with { Lowest = running, Count = count } : _open;
+        _open ??= new ShortPeriod(index, time, running, count);
+        if (running < _open.Lowest)
+        {
+            _open = _open with { Lowest = running, Count = count };
+        }
+
         if (_missing.Count > 0 && _open.Causes.Count < MaxCauses)
         {
             _open = _open with { Causes = Merge(_open.Causes.Concat(Causes)) };
@@ -66,47 +68,52 @@ internal sealed class GroupShortages(GroupKey key)
         PlacedOn = null;
     }
 
-    /// <summary>Ends the present shortage, if there is one.</summary>
-    /// <remarks>A blocked evaluation explains the shortage only if a lower count ends it. Otherwise, it can be for a canary.</remarks>
-    public void End(DateTimeOffset time, int count, Snapshot before) =>
-        (_ended, _open, PlacedOn) = (_open is null ? _ended : Worst(time, count < _open.Count ? before : null), null, null);
+    /// <summary>Follows a write after which the group has its count.</summary>
+    public void End(DateTimeOffset time, int count, Snapshot before)
+    {
+        // A blocked evaluation explains the shortage only if a lower count ends it. Otherwise, it can be for a canary.
+        if (count < _open?.Count)
+        {
+            _open = WithReasonIn(before, _open);
+        }
+
+        Close(time);
+    }
+
+    /// <summary>Ends the present shortage, because another state takes the place of the one in which it is open.</summary>
+    public void CutOff(DateTimeOffset time, Snapshot previous)
+    {
+        if (_open is not null)
+        {
+            _open = WithReasonIn(previous, _open);
+        }
+
+        Close(time);
+    }
 
     public void ForgetMissing() => _missing.Clear();
 
-    /// <summary>Gets the longest shortages, and the deepest one, because an outage can be shorter than the dips of a drain.</summary>
-    /// <param name="state">The last state of the present shortage, which says why allocations have no node, or null.</param>
-    public List<Shortage> Worst(DateTimeOffset now, Snapshot? state)
-    {
-        var length = now > _open?.Start ? now - _open.Start : TimeSpan.Zero;
-        var unplaced = _open?.Unplaced ?? (_open is null || state is null ? null : UnplacedIn(state));
-        var all = _open is null ? _ended : [.. _ended, _open with { Length = length, Unplaced = unplaced }];
-        var longest = all.Where(one => one.Length > TimeSpan.Zero).OrderByDescending(one => one.Length).Take(MaxLongest);
-        return [.. longest.Union(all.OrderBy(one => one.Lowest).ThenByDescending(one => one.Length).Take(1))];
-    }
+    /// <summary>Gets the worst shortages. The present one counts with its length so far.</summary>
+    public WorstShortages Worst(DateTimeOffset now, Snapshot state) =>
+        _open is null ? _ended : _ended.With(WithReasonIn(state, _open).Until(now));
 
     private static List<HistoryChange> Merge(IEnumerable<HistoryChange> causes) =>
         [.. causes.Distinct().OrderBy(change => change.Index).Take(MaxCauses)];
 
+    private void Close(DateTimeOffset time)
+    {
+        if (_open is not null)
+        {
+            _ended = _ended.With(_open.Until(time));
+        }
+
+        _open = null;
+        PlacedOn = null;
+    }
+
+    private ShortPeriod WithReasonIn(Snapshot state, ShortPeriod period) => period with { Unplaced = period.Unplaced ?? UnplacedIn(state) };
+
     private string? UnplacedIn(Snapshot state) => JobWaits.FailureOf(state, new JobKey(key.Namespace, key.JobID), key.TaskGroup) is { } why
         ? PlacementFailure.Describe(why)
         : null;
-}
-
-/// <summary>A time in which a group ran fewer allocations than its count.</summary>
-/// <param name="Index">The index of the write with which it began.</param>
-/// <param name="Lowest">The fewest allocations that ran in it.</param>
-/// <param name="Count">The group's count at that moment.</param>
-internal sealed record Shortage(ulong Index, DateTimeOffset Start, int Lowest, int Count)
-{
-    public string Duration => DurationText.Of(Length);
-
-    public IReadOnlyList<HistoryChange> Causes { get; init; } = [];
-
-    /// <summary>Why the scheduler found no node, or null if it did.</summary>
-    public string? Unplaced { get; init; }
-
-    /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
-    internal string? JoinedNode { get; init; }
-
-    internal TimeSpan Length { get; init; }
 }

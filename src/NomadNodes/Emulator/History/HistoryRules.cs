@@ -68,7 +68,7 @@ internal static class HistoryRules
                 return group.Lowest is null || group is { IsWatched: false, Count: > 0 } ? Incomplete(expected, group) : null;
             }
 
-            var longest = group.Shortages.Take(GroupShortages.MaxLongest).Where(shortage => shortage.Length > TimeSpan.Zero).ToList();
+            var longest = group.Worst.Longest;
             return
             [
                 $"{expected} it was for {group.TimeBelow}. The longest times:",
@@ -208,12 +208,12 @@ internal static class HistoryRules
             + $"{group.Running} of {group.Count} run.",
     ];
 
-    private static IEnumerable<string> Describe(Shortage shortage)
+    private static IEnumerable<string> Describe(ShortPeriod shortage)
     {
         var until = shortage.JoinedNode is { } node ? $" until {node} joined" : "";
         var unplaced = shortage.Unplaced is { } reason ? $" No node had room for a replacement{until}: {reason}." : "";
         var causes = shortage.Causes.Count > 0 ? "Caused by:" : "No drain and no lost node caused it.";
-        var time = $"{shortage.Duration} from {HistoryChange.Moment(shortage.Index, shortage.Start)}.";
+        var time = $"{DurationText.Of(shortage.Length)} from {HistoryChange.Moment(shortage.Index, shortage.Start)}.";
         return shortage.Causes.Select(change => $"  {change.Describe()}").Prepend($"{time}{unplaced} {causes}");
     }
 

@@ -53,7 +53,7 @@ internal sealed class RunHistory(
             var (watched, turnedOff) = (_run.Groups.Watched, _run.Groups.TurnedOff);
             var firstBoots = _run.Unavailable.FirstBoots;
             _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained, Troubles = _run.Troubles };
-            Load(store.Current, (store.Current, clock.GetUtcNow()), watched, turnedOff);
+            Load(store.Current, previous: store.Current, previousEnd: clock.GetUtcNow(), watched, turnedOff);
             LoadAvailability(store.Current, firstBoots);
         }
 
@@ -156,7 +156,7 @@ internal sealed class RunHistory(
             _run.Drained.Load(state, saved?.LateDrains ?? []);
             LoadAvailability(state, saved?.FirstBoots);
             var turnedOff = replacement.Kind is ReplacementKind.RestoreAsNomad ? StillTurnedOffIn(state) : saved?.TurnedOffWork;
-            Load(state, (replacement.Previous, replacement.Before), saved?.WatchedGroups ?? StillWatchedIn(state), turnedOff ?? []);
+            Load(state, replacement.Previous, replacement.Before, saved?.WatchedGroups ?? StillWatchedIn(state), turnedOff ?? []);
         }
     }
 
@@ -193,7 +193,8 @@ internal sealed class RunHistory(
     private HistoryChange OfCluster(Snapshot state, string change) =>
         new(state.Index, clock.GetUtcNow(), "cluster", ID: "", Name: "", change, Request: null);
 
-    private void Load(Snapshot state, (Snapshot, DateTimeOffset) before, IReadOnlyList<GroupKey> watched, IReadOnlyList<string> turnedOff)
+    private void Load(
+        Snapshot state, Snapshot previous, DateTimeOffset previousEnd, IReadOnlyList<GroupKey> watched, IReadOnlyList<string> turnedOff)
     {
         _run.Drains.ForgetOpen();
         foreach (var (_, row) in state.Nodes.Rows)
@@ -204,7 +205,7 @@ internal sealed class RunHistory(
             }
         }
 
-        _run.Groups.Load(state, before, clock.GetUtcNow(), watched, turnedOff);
+        _run.Groups.Load(state, previous, previousEnd, clock.GetUtcNow(), watched, turnedOff);
     }
 
     private void LoadAvailability(Snapshot state, IReadOnlyList<string>? firstBoots)

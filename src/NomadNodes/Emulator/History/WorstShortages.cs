@@ -1,0 +1,52 @@
+using NomadNodes.Emulator.Binding;
+
+namespace NomadNodes.Emulator.History;
+
+/// <summary>The shortages that the history keeps of a task group.</summary>
+/// <param name="Longest">The longest ones that took any time, longest first.</param>
+/// <param name="Deepest">The one with the fewest allocations, because an outage can be shorter than the dips of a drain.</param>
+internal sealed record WorstShortages(IReadOnlyList<ShortPeriod> Longest, ShortPeriod? Deepest)
+{
+    private const int MaxLongest = 3;
+
+    public static WorstShortages None { get; } = new([], Deepest: null);
+
+    private IEnumerable<ShortPeriod> All => Deepest is null ? Longest : Longest.Union([Deepest]);
+
+    public WorstShortages With(ShortPeriod period)
+    {
+        List<ShortPeriod> all = [.. All, period];
+        var longest = all.Where(one => one.Length > TimeSpan.Zero).OrderByDescending(one => one.Length).Take(MaxLongest);
+        var deepest = all.OrderBy(one => one.Lowest).ThenByDescending(one => one.Length).First();
+        return new WorstShortages([.. longest], deepest);
+    }
+
+    public IReadOnlyList<Shortage> ToView() => [.. All.Select(period => period.ToView())];
+}
+
+/// <summary>What the history knows of a <see cref="Shortage"/>.</summary>
+internal sealed record ShortPeriod(ulong Index, DateTimeOffset Start, int Lowest, int Count)
+{
+    public TimeSpan Length { get; init; }
+
+    public IReadOnlyList<HistoryChange> Causes { get; init; } = [];
+
+    /// <summary>Gets why the scheduler found no node, or null if it did.</summary>
+    public string? Unplaced { get; init; }
+
+    /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
+    public string? JoinedNode { get; init; }
+
+    // A restore can set a manual clock back.
+    public ShortPeriod Until(DateTimeOffset end) => this with { Length = end > Start ? end - Start : TimeSpan.Zero };
+
+    public Shortage ToView() => new(Index, Start, Lowest, Count, DurationText.Of(Length), Causes, Unplaced);
+}
+
+/// <summary>A time in which a group ran fewer allocations than its count.</summary>
+/// <param name="Index">The index of the write with which it began.</param>
+/// <param name="Lowest">The fewest allocations that ran in it.</param>
+/// <param name="Count">The group's count at that moment.</param>
+/// <param name="Unplaced">Why the scheduler found no node, or null if it did.</param>
+internal sealed record Shortage(
+    ulong Index, DateTimeOffset Start, int Lowest, int Count, string Duration, IReadOnlyList<HistoryChange> Causes, string? Unplaced);
