@@ -81,13 +81,23 @@ withPage("the manual's links keep the cluster", async (page, server) => {
   await create(server, "sw");
   await page.goto(`${server.address}/?cluster=sw`);
   const [manual] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "Docs" }).click()]);
-  await manual.waitForURL("**/manual/");
+  await manual.waitForURL("**/manual/?cluster=sw");
   await manual.getByRole("navigation").getByRole("link", { name: "Overview" }).click();
   await manual.waitForURL("**/README.md?cluster=sw");
   const header = manual.getByRole("banner");
   assert.equal(await header.getByRole("link", { name: "Swagger" }).getAttribute("href"), `${server.address}/swagger/index.html?cluster=sw`);
 
   await header.getByRole("link", { name: "Dashboard" }).click();
+  await counts(manual).getByText("ready").waitFor();
+  assert.equal(await chosen(manual).textContent(), "sw");
+});
+
+withPage("Swagger's link to the manual keeps the cluster", async (page, server) => {
+  await create(server, "sw");
+  await page.goto(`${server.address}/swagger/index.html?cluster=sw`);
+  const [manual] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "Docs", exact: true }).click()]);
+
+  await manual.getByRole("banner").getByRole("link", { name: "Dashboard" }).click();
   await counts(manual).getByText("ready").waitFor();
   assert.equal(await chosen(manual).textContent(), "sw");
 });

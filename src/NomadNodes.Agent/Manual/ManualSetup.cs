@@ -22,7 +22,8 @@ internal static class ManualSetup
             context.Response.Headers.Vary = "Accept";
             if (StartPage.AcceptsHtml(context.Request))
             {
-                context.Response.Redirect(Address + ManualFiles.PathOf(rest.ToUriComponent().TrimStart('/')));
+                var page = ManualFiles.PathOf(rest.ToUriComponent().TrimStart('/'));
+                context.Response.Redirect($"{Address}{page}{QueryString.Create(context.Request.Query)}");
                 return Task.CompletedTask;
             }
         }

@@ -45,9 +45,8 @@ function addButton(block) {
 
 document.querySelectorAll("pre").forEach(addButton);
 
-// The links keep the cluster of the page that led here. That page cannot put it into its link, because /_emulator/docs takes no query.
-const source = location.search || !document.referrer.startsWith(`${location.origin}/`) ? location : new URL(document.referrer);
-const cluster = new URLSearchParams(source.search).get("cluster");
+// The links keep the cluster that the page's address names.
+const cluster = new URLSearchParams(location.search).get("cluster");
 const links = [...document.links].filter(link => /^\/($|swagger|_emulator\/(ui|manual))/.test(link.getAttribute("href") ?? ""));
 if (cluster) for (const link of links) link.search = `${new URLSearchParams({ cluster })}`;
 

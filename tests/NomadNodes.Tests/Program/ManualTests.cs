@@ -136,6 +136,8 @@ public sealed partial class ManualTests(ProgramHostTests.Factory program) : ICla
     [InlineData("/_emulator/docs/README.md", Start + "README.md")]
     [InlineData("/_emulator/docs/CHANGELOG.md", Start + "CHANGELOG.md")]
     [InlineData("/_emulator/docs/settings.md", Start + "docs/settings.md")]
+    [InlineData("/_emulator/docs?cluster=a", Start + "?cluster=a")]
+    [InlineData("/_emulator/docs/settings.md?cluster=a", Start + "docs/settings.md?cluster=a")]
     public async Task Browser_IsSentToTheManual_AndOtherClientsAreNot(string path, string page)
     {
         using var browser = await BrowseAsync(_client, path);

@@ -60,3 +60,11 @@ export function showValue(input, name) {
 }
 
 addEventListener("hashchange", () => listeners.forEach(listener => listener()));
+
+/** The address of the manual or of Swagger, with the cluster that this page's query names. @param {string} path @returns {string} */
+export function linkTo(path) {
+  const link = new URL(path, location.href);
+  const cluster = new URLSearchParams(location.search).get("cluster");
+  if (cluster) link.searchParams.set("cluster", cluster);
+  return link.pathname + link.search + link.hash;
+}

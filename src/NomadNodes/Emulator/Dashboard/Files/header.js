@@ -1,7 +1,7 @@
 // @ts-check
 // <nn-header>: the cluster, its nodes by state, its time. <nn-tabs>: the panels, the search, and the way back to an earlier state.
-import { act, requestedCluster } from "./api.js";
-import { addressOf, onAddress, panel, set, showValue } from "./address.js";
+import { act } from "./api.js";
+import { addressOf, linkTo, onAddress, panel, set, showValue } from "./address.js";
 import { advance } from "./advance.js";
 import { clusterName, nameInHost, pageOf } from "./clusters.js";
 import { clusterTime, model, on } from "./feed.js";
@@ -23,8 +23,7 @@ customElements.define("nn-header", class extends HTMLElement {
         <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
         <output class="warnings"></output></div>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div>
-      <span class="help"><a href="/_emulator/docs" target="_blank">Docs</a><a href="/swagger/index.html" target="_blank">Swagger</a></span></header>`;
-    if (requestedCluster) this.#part("a[href^='/swagger']").setAttribute("href", `/swagger/index.html?cluster=${encodeURIComponent(requestedCluster)}`);
+      <span class="help"><a href="${linkTo("/_emulator/docs")}" target="_blank">Docs</a><a href="${linkTo("/swagger/index.html")}" target="_blank">Swagger</a></span></header>`;
     on(["nodes", "connection"], () => this.#showCounts());
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());

@@ -1,5 +1,6 @@
 // @ts-check
 // <nn-state>: seeds, named snapshots, clusters, and the whole state as a file.
+import { linkTo } from "./address.js";
 import { act, announce, curl, readForAction, request } from "./api.js";
 import { clusterName, pageOf } from "./clusters.js";
 import { ask, confirm } from "./dialog.js";
@@ -40,7 +41,7 @@ customElements.define("nn-state", class extends HTMLElement {
       <section class="card"><h2>Seeds</h2><p class="hint">What a cluster starts with. A reset replaces everything in it.</p>
         ${seedsError && html`<p class="hint">${seedsError}</p>`}
         <table>${seeds.map(name => html`<tr data-key="${name}"><td class="wide"><b>${name}</b></td><td class="actions"><button data-do="reset" value="${name}" aria-label="Reset to ${name}">Reset…</button></td></tr>`)}</table></section>
-      <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too. A download has no secrets of tokens or variables, so it is no <a href="/_emulator/docs/back-up-data.md" target="_blank">backup</a>.</p>
+      <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too. A download has no secrets of tokens or variables, so it is no <a href="${linkTo("/_emulator/docs/back-up-data.md")}" target="_blank">backup</a>.</p>
         <p class="hint">A file has no machines: after an upload, no machine is off, silent, unreachable or booting. A snapshot has them.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
       <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>

@@ -1,6 +1,6 @@
 // @ts-check
 // The tokens that the page sends, and the dialog that asks for one.
-import { get, onAddress, set } from "./address.js";
+import { get, linkTo, onAddress, set } from "./address.js";
 import { ask } from "./dialog.js";
 import { html } from "./html.js";
 
@@ -53,7 +53,7 @@ export async function askForToken(header) {
 async function showDialog(header) {
   const reason = sessionStorage.getItem(header) ? "The server rejected a request with your last token." : "The server rejected a request.";
   const source = header === aclHeader
-    ? html`<a href="/_emulator/docs/acls.md#get-an-acl-token" target="_blank">Get an ACL token</a>.
+    ? html`<a href="${linkTo("/_emulator/docs/acls.md#get-an-acl-token")}" target="_blank">Get an ACL token</a>.
       If the bootstrap is already done, as after an upload, <code>GET /_emulator/state?secrets=true</code> shows the tokens' secrets.`
     : html`Enter the value of the server's setting <code>Control:Token</code>.`;
   // A token that a header cannot hold would fail each request before the server could reject it.

@@ -43,7 +43,8 @@ if (cluster) {
   addEventListener("focusin", keepCluster);
 }
 
-/** Swagger UI renders the link to the dashboard later, from a document that all clusters share. @param {Event} event */
+/** Swagger UI renders the links to the dashboard and the manual later, from a document that all clusters share. @param {Event} event */
 function keepCluster({ target }) {
-  if (target instanceof HTMLAnchorElement && target.pathname === "/_emulator/ui/") target.search = location.search;
+  const link = target instanceof Element ? target.closest("a") : null;
+  if (cluster && link && /^\/_emulator\/(ui|docs)/.test(link.pathname)) link.search = `${new URLSearchParams({ cluster })}`;
 }
