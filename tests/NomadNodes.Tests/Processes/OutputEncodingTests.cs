@@ -36,6 +36,7 @@ public sealed class OutputEncodingTests : IDisposable
         Assert.Contains(Text, output, StringComparison.Ordinal);
     }
 
+    // This guards Windows, where .NET would read the output in the console's code page. Elsewhere, it reads UTF-8 with every locale.
     [ToolsFact("sh")]
     public async Task Sweep_ReadsItsCommandAsUtf8()
     {
