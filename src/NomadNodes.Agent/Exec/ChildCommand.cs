@@ -72,8 +72,13 @@ internal sealed class ChildCommand : IDisposable
 
         var start = new ProcessStartInfo(program, _words[1..]);
         start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = output is not null;
-        // On Windows, the default is the console's code page, but Node.js and Go write UTF-8 to a pipe.
-        start.StandardOutputEncoding = start.StandardErrorEncoding = output is null ? null : Encoding.UTF8;
+        if (output is not null)
+        {
+            // On Windows, the default is the console's code page, but Node.js and Go write UTF-8 to a pipe.
+            start.StandardOutputEncoding = Encoding.UTF8;
+            start.StandardErrorEncoding = Encoding.UTF8;
+        }
+
         foreach (var (name, value) in variables)
         {
             start.Environment.Remove(name);

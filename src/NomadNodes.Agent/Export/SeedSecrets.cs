@@ -62,7 +62,12 @@ internal sealed partial class SeedSecrets(bool keepsAll, IReadOnlyCollection<str
 
     private void Visit(JsonNode? node, TextRule rule)
     {
-        switch (keepsAll ? null : node)
+        if (keepsAll)
+        {
+            return;
+        }
+
+        switch (node)
         {
             case JsonObject members:
                 foreach (var (name, value) in members.ToList())

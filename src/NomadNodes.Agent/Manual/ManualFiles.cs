@@ -12,8 +12,7 @@ internal static class ManualFiles
 
     public static IEnumerable<(string Path, string Markdown)> Pages() => DocumentationControlEndpoints.Names()
         .Select(name => (PathOf(name), DocumentationControlEndpoints.Read(name)))
-        .Concat(typeof(ManualFiles).Assembly.GetManifestResourceNames()
-            .Where(name => name.EndsWith(".md", StringComparison.Ordinal)).Select(name => (name[Prefix.Length..], Read(name))));
+        .Concat(PagesOfProgram());
 
     /// <summary>Gets the path of a page from its name under /_emulator/docs.</summary>
     public static string PathOf(string name) => name is "" or Readme or "CHANGELOG.md" ? name : "docs/" + name;
@@ -28,6 +27,11 @@ internal static class ManualFiles
         && typeof(ManualFiles).Assembly.GetManifestResourceStream(Prefix + path) is { } content
             ? TypedResults.Stream(content, type)
             : null;
+
+    private static IEnumerable<(string Path, string Markdown)> PagesOfProgram() =>
+        from resource in typeof(ManualFiles).Assembly.GetManifestResourceNames()
+        where resource.EndsWith(".md", StringComparison.Ordinal)
+        select (resource[Prefix.Length..], Read(resource));
 
     private static string Read(string resource)
     {

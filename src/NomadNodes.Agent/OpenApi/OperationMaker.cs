@@ -73,7 +73,11 @@ internal sealed class OperationMaker
         Required = body.Required,
         Content = new Dictionary<string, IOpenApiMediaType>
         {
-            [ResponseDoc.Json] = new OpenApiMediaType { Schema = _schemas.OfRequest(body.Example, id), Example = JsonNode.Parse(body.Example.Json) },
+            [ResponseDoc.Json] = new OpenApiMediaType
+            {
+                Schema = _schemas.OfRequest(body.Example, id),
+                Example = JsonNode.Parse(body.Example.Json),
+            },
         },
     };
 }

@@ -104,7 +104,10 @@ internal sealed class RunningHost : IAsyncDisposable
     {
         await _hostStopping.DisposeAsync();
         await using var app = Interlocked.Exchange(ref _running, null);
-        await (app?.StopAsync() ?? Task.CompletedTask);
+        if (app is not null)
+        {
+            await app.StopAsync();
+        }
     }
 
     // The last requests still change the journal and the history while the server stops.

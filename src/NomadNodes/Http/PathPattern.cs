@@ -38,14 +38,28 @@ internal sealed partial class PathPattern(string pattern)
     /// <summary>Checks whether a path of one of the routes can match.</summary>
     public bool FitsAny(IReadOnlyCollection<string> routes)
     {
-        // A word is no ID if it follows the ID or ends any route. Otherwise, /v1/node/*/drian would name a pool.
-        var hasWords = _glob[Start.Length..] is [_, '/', .. var rest] && Start.EndsWith('/') && routes.Any(route =>
-            route.StartsWith($"{Start}:id/", StringComparison.Ordinal)
-            || route.Replace("/:id", "").EndsWith($"/{rest}", StringComparison.Ordinal));
+        var hasWords = HasWordsAfterWildcard(routes);
         return routes.Any(route => Fits(route, hasWords));
     }
 
     public override string ToString() => pattern;
+
+    /// <summary>
+    /// Gets whether fixed words of a route follow the first wildcard, and not an ID. Otherwise, /v1/node/*/drian would name a pool.
+    /// </summary>
+    private bool HasWordsAfterWildcard(IReadOnlyCollection<string> routes)
+    {
+        var afterWildcard = HasWildcard ? _glob[(Start.Length + 1)..] : "";
+        var isWholeSegment = Start.EndsWith('/') && afterWildcard.StartsWith('/');
+        if (!isWholeSegment)
+        {
+            return false;
+        }
+
+        var standsForId = routes.Any(route => route.StartsWith($"{Start}:id/", StringComparison.Ordinal));
+        var endsAsARoute = routes.Any(route => route.Replace("/:id", "").EndsWith(afterWildcard, StringComparison.Ordinal));
+        return standsForId || endsAsARoute;
+    }
 
     private bool Fits(string route, bool hasWords)
     {

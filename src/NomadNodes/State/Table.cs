@@ -102,6 +102,19 @@ internal sealed class Row<T>(T record, Func<T, byte[]> writeElement, Func<T, byt
     // Only the length is kept, because many versions are never listed.
     public int Weight { get; } = writeElement(record).Length;
 
-    public ReadOnlyMemory<byte> FullConvertedBy(Converter<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> convert) =>
-        _converted ?? (++_reads > ReadsBeforeCaching ? _converted = convert(writeFull(Record)).ToArray() : convert(writeFull(Record)));
+    public ReadOnlyMemory<byte> FullConvertedBy(Converter<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> convert)
+    {
+        if (_converted is { } cached)
+        {
+            return cached;
+        }
+
+        var converted = convert(writeFull(Record));
+        if (++_reads > ReadsBeforeCaching)
+        {
+            _converted = converted.ToArray();
+        }
+
+        return converted;
+    }
 }

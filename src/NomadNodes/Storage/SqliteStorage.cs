@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore.Storage;
@@ -24,6 +23,7 @@ internal sealed class SqliteStorage : IStateStorage
     private readonly LogMark _mark;
     private readonly Action? _afterCommit;
     private StorageException? _unknown;
+    private bool _isAccepted;
 
     // Not File.Exists: it reads the file's times. Linux then updates them at the next write, which slows down the sync.
     private FileWatch? _logWatch;
@@ -31,7 +31,8 @@ internal sealed class SqliteStorage : IStateStorage
     private SqliteStorage(SqliteStorageOptions options, ILogger log)
     {
         _file = Path.GetFullPath(Path.Combine(options.Directory, DatabaseFile));
-        (_log, _afterCommit) = (log, options.AfterCommit);
+        _log = log;
+        _afterCommit = options.AfterCommit;
         try
         {
             Own(DirectoryLock.Take(options.Directory));
@@ -80,6 +81,8 @@ internal sealed class SqliteStorage : IStateStorage
 
     internal SqliteConnection Connection { get; }
 
+    private bool IsLogMissing => _logWatch is { IsMissing: true };
+
     /// <summary>Opens the storage.</summary>
     /// <exception cref="StorageException">The directory or its file cannot be used. Nothing was changed.</exception>
     internal static SqliteStorage Open(SqliteStorageOptions options, ILogger log)
@@ -102,7 +105,6 @@ internal sealed class SqliteStorage : IStateStorage
         }
     }
 
-    [MemberNotNull(nameof(_logWatch))]
     public void Accept()
     {
         try
@@ -110,7 +112,8 @@ internal sealed class SqliteStorage : IStateStorage
             Connection.EnterLogMode(_file);
             _logWatch = Own(new FileWatch(WriteAheadLog.Of(_file)));
             Connection.KeepLogOnClose(false);
-            Own(new FinalCheckpoint(Connection, _log, isInPlace: () => !_watch.IsMissing && !_logWatch.IsMissing));
+            Own(new FinalCheckpoint(Connection, _log, isInPlace: () => !_watch.IsMissing && !IsLogMissing));
+            _isAccepted = true;
         }
         catch (SqliteException e)
         {
@@ -125,7 +128,7 @@ internal sealed class SqliteStorage : IStateStorage
     public void Dispose()
     {
         // A database that was not accepted stays as it is.
-        if (_logWatch is not null && _unknown is null)
+        if (_isAccepted && _unknown is null)
         {
             _mark.Clear();
         }
@@ -148,7 +151,7 @@ internal sealed class SqliteStorage : IStateStorage
             throw StorageFailures.Gone(_file);
         }
 
-        if (_logWatch is null)
+        if (!_isAccepted)
         {
             Accept();
         }
@@ -156,7 +159,7 @@ internal sealed class SqliteStorage : IStateStorage
         try
         {
             // A log that disappears after this is noticed by the next write, which still saves its content.
-            if (_logWatch.IsMissing)
+            if (IsLogMissing)
             {
                 throw StorageFailures.LogGone(_file, isMoved: MoveLostLog());
             }

@@ -162,7 +162,7 @@ internal sealed class ClientCall(
     /// <summary>Closes the connection of an open watch without a response.</summary>
     public void Close(string? reason)
     {
-        Entry?.Condition = IsAbandoned ? Entry.Condition : reason;
+        RecordCondition(reason);
         Entry?.RecordNoResponse();
         IsClosed = true;
         context.Abort();
@@ -174,8 +174,16 @@ internal sealed class ClientCall(
     {
         if (request.Responder is Responder.Leader && !_isDelayed && !context.Response.HasStarted)
         {
-            Entry?.Condition = IsAbandoned ? Entry.Condition : reason;
+            RecordCondition(reason);
             EndWait(ConditionErrors.LeaderEnded);
+        }
+    }
+
+    private void RecordCondition(string? reason)
+    {
+        if (!IsAbandoned)
+        {
+            Entry?.Condition = reason;
         }
     }
 }

@@ -49,7 +49,11 @@ internal sealed class DelayedRequests(SimulatedClock clock, TimeWithoutSteps wit
         }
 
         var turn = await end.Task;
-        await (turn?.Begun ?? Task.CompletedTask);
+        if (turn is not null)
+        {
+            await turn.Begun;
+        }
+
         return turn;
     }
 

@@ -81,7 +81,11 @@ internal sealed class FaultResponse(HttpContext context, AppliedFault fault, Fau
 
     private async Task DropAsync()
     {
-        await (_rule.BeforeDrop?.Invoke(context.RequestAborted) ?? Task.CompletedTask);
+        if (_rule.BeforeDrop is { } beforeDrop)
+        {
+            await beforeDrop(context.RequestAborted);
+        }
+
         fault.Entry?.RecordNoResponse();
         // After an abort alone, Kestrel can still try to read the next request, and logs an exception if this body is unconsumed.
         context.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();

@@ -119,9 +119,15 @@ internal sealed class RequestsQuery
         }
 
         var pattern = new PathPattern(path);
-        Report(!EmulatorPaths.Contains(path) ? _check.OfWildcards("path", pattern)
-            : AllowsEmulatorPaths ? null
-            : $"path: '{path}' is not a path of Nomad's API. Only requests to Nomad's API are recorded, such as /v1/nodes.");
+        if (!EmulatorPaths.Contains(path))
+        {
+            Report(_check.OfWildcards("path", pattern));
+        }
+        else if (!AllowsEmulatorPaths)
+        {
+            Report($"path: '{path}' is not a path of Nomad's API. Only requests to Nomad's API are recorded, such as /v1/nodes.");
+        }
+
         return pattern;
     }
 

@@ -28,10 +28,15 @@ internal sealed class RequestRecorder(
     /// <summary>Returns the unpublished entry of a client's request, or null if the journal is disabled.</summary>
     public JournalEntry? CreateEntry(HttpContext context, ClassifiedRequest request, AppliedFault? fault)
     {
-        var entry = journal.Capacity == 0 ? null : journal.CreateEntry(
+        if (journal.Capacity == 0)
+        {
+            return null;
+        }
+
+        var entry = journal.CreateEntry(
             context, secrets.Hide(request.Target), TokenOf(context.Request), fault?.Rule.Name, clock.GetUtcNow(), request.Route);
-        entry?.Condition = condition.Label;
-        entry?.WasServerBehind = condition.IsBehind;
+        entry.Condition = condition.Label;
+        entry.WasServerBehind = condition.IsBehind;
         return entry;
     }
 

@@ -10,7 +10,8 @@ internal static class EnterpriseFields
     /// <summary>Nomad: a Vault namespace is no error without a Vault, and neither is the Consul cluster of a Nomad service.</summary>
     public static ValidationErrors IntegrationErrors(Job job, bool hasVault)
     {
-        var (errors, groups) = (new ValidationErrors(), job.TaskGroups ?? []);
+        var errors = new ValidationErrors();
+        var groups = job.TaskGroups ?? [];
         var namespaces = string.Join(", ", TasksOf(job).Select(task => task.Vault?.Member("Namespace")).Where(IsSet).Distinct());
         errors.AddIf(hasVault && namespaces.Length > 0, $"multiple Vault namespaces requires Nomad Enterprise, Namespaces: {namespaces}");
         var services = groups.SelectMany(group => group.Services ?? []).Concat(TasksOf(job).SelectMany(task => task.Services ?? []));

@@ -83,13 +83,20 @@ internal static class JobValidation
             !capabilities.HasVault && tasks.Any(task => task.Vault is not null),
             "Vault \"default\" not enabled but used in the job");
         var isCommunity = !capabilities.IsEnterprise();
-        errors.AddRange(isCommunity ? EnterpriseFields.IntegrationErrors(job, capabilities.HasVault) : []);
+        if (isCommunity)
+        {
+            errors.AddRange(EnterpriseFields.IntegrationErrors(job, capabilities.HasVault));
+        }
+
         errors.AddIf(job.Payload is { Length: > 0 }, OnlyDispatched);
         var limits = capabilities.Limits;
         errors.AddIf(
             job.Priority < LowestPriority || job.Priority > limits.MaxPriority,
             $"job priority must be between [{LowestPriority}, {limits.MaxPriority}]");
         errors.AddRange(TotalCountErrors(job, limits));
-        errors.AddRange(isCommunity ? EnterpriseFields.SchedulingErrors(job) : []);
+        if (isCommunity)
+        {
+            errors.AddRange(EnterpriseFields.SchedulingErrors(job));
+        }
     }
 }

@@ -49,9 +49,16 @@ internal sealed record ClientMetadata(IReadOnlyDictionary<string, string> Static
         node.DynamicMeta?.Where(pair => node.Meta?.GetValueOrDefault(pair.Key) != pair.Value).Select(pair => pair.Key) ?? [];
 
     /// <summary>Returns the node with layers that agree with its Meta, which a user may have edited.</summary>
-    public static Node FollowMeta(Node node) => WaitsIn(node)
-        ? Of(node).With(WaitingKeysOf(node).Select(key => KeyValuePair.Create(key, node.Meta?.GetValueOrDefault(key)))).KeepIn(node)
-        : node;
+    public static Node FollowMeta(Node node)
+    {
+        if (!WaitsIn(node))
+        {
+            return node;
+        }
+
+        var edits = WaitingKeysOf(node).Select(key => KeyValuePair.Create(key, node.Meta?.GetValueOrDefault(key)));
+        return Of(node).With(edits).KeepIn(node);
+    }
 
     /// <summary>Returns the node with the effective values, and with the layers.</summary>
     public Node ApplyTo(Node node) => KeepIn(node with { Meta = Merged });
