@@ -35,6 +35,8 @@ def test_an_exception_of_the_worker_reaches_the_test(nomad, client):
         nomad.run(lambda: client.drain("nobody"))
 
 
+# On the cluster's clock, the run would skip the delay.
+@pytest.mark.nomad_real_time
 def test_a_timeout_says_what_the_worker_waits_for(nomad, client):
     nomad.call("PUT", "/_emulator/faults", {"Name": "slow", "Path": "/v1/nodes", "Delay": "10m"})
     with pytest.raises(TimeoutError, match=r"GET /v1/nodes.*: in progress \(fault rule slow\)"):
