@@ -39,7 +39,7 @@ public static class WebApplicationFactoryExtensions
     /// <param name="useClock">
     /// Whether the service gets <see cref="Handles.ClockHandle.Provider"/> as its time provider, and the timeouts of its blocking queries
     /// follow that clock. While the service starts, a manual clock then follows real time. See
-    /// <see cref="ServiceCollectionExtensions.AddNomadClock(IServiceCollection, NomadServer)"/>.
+    /// <see cref="ServiceCollectionExtensions.AddNomadClock"/>.
     /// </param>
     /// <param name="token">The secret of the token that the service uses, or null to use <see cref="NomadServer.Token"/>.</param>
     public static WebApplicationFactory<TEntryPoint> WithNomad<TEntryPoint>(
@@ -87,7 +87,7 @@ public static class WebApplicationFactoryExtensions
     private static void AddClock(IServiceCollection services, NomadServer nomad)
     {
         var hasFactory = services.Any(service => service.ServiceType == typeof(IHttpClientFactory) && !service.IsKeyedService);
-        services.AddNomadClock(nomad, startsWhenBuilt: true);
+        services.AddNomadClockToEntryPoint(nomad);
         if (!hasFactory)
         {
             services.RemoveAll<IHttpClientFactory>();

@@ -25,16 +25,18 @@ public static class ServiceCollectionExtensions
     /// <param name="services">The services of the host.</param>
     /// <param name="nomad">The server.</param>
     public static IServiceCollection AddNomadClock(this IServiceCollection services, NomadServer nomad) =>
-        services.AddNomadClock(nomad, startsWhenBuilt: false);
+        AddClock(services, nomad, startsWhenBuilt: false);
 
-    /// <inheritdoc cref="AddNomadClock(IServiceCollection, NomadServer)"/>
+    /// <summary>
+    /// Does the same as <see cref="AddNomadClock"/> for a host that the service's entry point builds and then runs. Its code between
+    /// <c>Build</c> and <c>Run</c> counts as a part of the start. <c>WithNomad</c> calls this method.
+    /// </summary>
     /// <param name="services">The services of the host.</param>
     /// <param name="nomad">The server.</param>
-    /// <param name="startsWhenBuilt">
-    /// Whether the service's entry point builds the host and then runs it, as under <c>WithNomad</c>. Its code between <c>Build</c> and
-    /// <c>Run</c> is then a part of the start.
-    /// </param>
-    public static IServiceCollection AddNomadClock(this IServiceCollection services, NomadServer nomad, bool startsWhenBuilt)
+    public static IServiceCollection AddNomadClockToEntryPoint(this IServiceCollection services, NomadServer nomad) =>
+        AddClock(services, nomad, startsWhenBuilt: true);
+
+    private static IServiceCollection AddClock(IServiceCollection services, NomadServer nomad, bool startsWhenBuilt)
     {
         ArgumentNullException.ThrowIfNull(services);
         ArgumentNullException.ThrowIfNull(nomad);
