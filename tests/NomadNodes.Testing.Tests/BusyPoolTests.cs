@@ -37,7 +37,7 @@ public sealed class BusyPoolTests
 
     [Theory]
     [InlineData("deadline.TotalNanoseconds", "deadline.Ticks", "but found 1: forced-drain")]
-    [InlineData("\"old\", \"ready\", \"eligible\"", "\"old\", _, \"eligible\"", "Collections differ … SortedSet<string> [… -c1a7-")]
+    [InlineData("\"old\", \"ready\", \"eligible\"", "\"old\", _, \"eligible\"", "Collections differ … Actual: … -c1a7-")]
     [InlineData("var path =", CancelAllDrains + "var path =", "Assert.Equal() Failure … Expected: 2 Actual: 0")]
     [InlineData(Purge, "if ((string?)node[\"Name\"] == \"old-0\") " + Purge, "there is no removed after drain-completed")]
     public Task Test_FindsAFurtherBug(string correct, string wrong, string failure) =>

@@ -8,7 +8,7 @@ using NomadNodes.Testing.Tests.Hosts;
 
 namespace NomadNodes.Testing.Tests;
 
-/// <summary>A service does not reach a Nomad at its default address. A connection to that port affects all tests, so they run alone.</summary>
+/// <summary>A service does not reach a Nomad at its default address. Connect with that port affects all tests, so they run alone.</summary>
 [Collection(nameof(InheritedAddressTests))]
 public sealed class DefaultAddressTests : IAsyncLifetime
 {

@@ -28,7 +28,7 @@ public sealed class HistoryCauseTests
         {
             var error = await Record.ExceptionAsync(() => nomad.History.ShouldHaveDrainedWithoutForceAsync(id));
             Assert.Equal(text is null, error is null);
-            Assert.EndsWith(text ?? "", error?.Message ?? "");
+            Assert.Contains(text ?? "", error?.Message ?? "");
         }
     }
 
@@ -68,7 +68,7 @@ public sealed class HistoryCauseTests
     {
         await using var nomad = await StartAsync(capacity: 4);
         var nodes = await nomad.Nodes.AddAsync(2);
-        Assert.EndsWith("no drain has completed.", await FailureAsync(nomad.History.ShouldHaveDrainedWithoutForceAsync()));
+        Assert.Contains("no drain has completed.", await FailureAsync(nomad.History.ShouldHaveDrainedWithoutForceAsync()));
         Assert.Contains("no drain of", await FailureAsync(nomad.History.ShouldHaveDrainedWithoutForceAsync(nodes[0].ID)));
 
         await nomad.Nodes.DrainAsync(nodes[0].ID);

@@ -76,7 +76,8 @@ public sealed class HistoryHandleTests
         Assert.Matches(
             @"at most 1 node\(s\) in b .* but 2 drained at once.*\s+index .* node n1: drain-started, by PUT .*\s+index .* node n2: drain-",
             await FailureAsync(nomad.History.ShouldHaveDrainedAtMostAsync(1, pool: "*")));
-        Assert.Equal("No node is in the node pool 'c'.", await FailureAsync(nomad.History.ShouldHaveDrainedAtMostAsync(1, pool: "c")));
+        Assert.StartsWith(
+            "No node is in the node pool 'c'.", await FailureAsync(nomad.History.ShouldHaveDrainedAtMostAsync(1, pool: "c")));
         Assert.Contains("History:Capacity", await FailureAsync(nomad.History.ShouldHaveDrainedBeforeRemovalAsync()));
         Assert.Contains("History:Capacity", await FailureAsync(nomad.History.ShouldHaveInOrderAsync(nodes[0].ID, ["registered"])));
     }

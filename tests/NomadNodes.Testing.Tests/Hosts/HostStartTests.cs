@@ -65,9 +65,12 @@ public sealed class HostStartTests : IAsyncLifetime
     [Fact]
     public async Task FailedStart_LeavesTheClockStanding()
     {
-        using var host = Host(_nomad, Ticker(_nomad), WorkIn(Place.Start, _ => throw new FormatException()));
+        using var host = Host(_nomad, Ticker(_nomad), Migration());
 
-        await Assert.ThrowsAsync<FormatException>(() => host.StartAsync());
+        var start = host.StartAsync();
+        await _real.WaitForStepAsync();
+        _migration.SetException(new FormatException());
+        await Assert.ThrowsAsync<FormatException>(() => start);
         await _real.EndStepAsync();
         await _nomad.Clock.RunForAsync(Seconds(1));
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace NomadNodes.Testing.Tests.Support;
 
-/// <summary>Real time for a fixture, of which a test can skip a part. The steps of a host's start come only when the test says so.</summary>
+/// <summary>Real time for a fixture, of which a test can skip a part. The test also ends each step of a host's start.</summary>
 internal sealed class SkippingTime : TimeProvider
 {
     public static readonly TimeSpan Step = TimeSpan.FromSeconds(5);
