@@ -153,11 +153,36 @@ public sealed class HostStartTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ClockRun_SkipsTheWaitsOfAStart_IfNothingElseCanWait()
+    public async Task ClockRun_DoesNotFireTheTimeoutOfASlowStart()
     {
-        using var host = Host(_nomad, WorkIn(Place.Start, stop => Task.Delay(Seconds(600), _nomad.Clock.Provider, stop)), Ticker(_nomad));
+        using var host = Host(_nomad, WorkIn(Place.Start, stop => _migration.Task.WaitAsync(Seconds(60), _nomad.Clock.Provider, stop)));
 
-        await _nomad.Clock.RunAsync(host.StartAsync());
+        var start = host.StartAsync();
+        await _nomad.Clock.RunUntilAsync(AfterSteps(3));
+
+        Assert.Equal(TimeSpan.Zero, await PassedAsync());
+        _migration.SetResult();
+        await start;
+    }
+
+    [Fact]
+    public async Task ClockRun_SkipsTheWaitsOfAStart_ThatCallsNomadAlone()
+    {
+        using var http = _nomad.CreateClient();
+        var loader = WorkIn(Place.Start, async stop =>
+        {
+            await _migration.Task;
+            await http.GetStringAsync("/v1/nodes", stop);
+            await Task.Delay(Seconds(600), _nomad.Clock.Provider, stop);
+        });
+        using var host = Host(_nomad, loader, Ticker(_nomad));
+        var start = host.StartAsync();
+        await _nomad.Link.NewHosts.ReadPhasesAsync();
+        _migration.SetResult();
+        await _nomad.Requests.WaitForAsync("GET", "/v1/nodes");
+
+        Assert.Equal([StartPhase.WorksInItsStart], (await _nomad.Link.NewHosts.ReadPhasesAsync()).Values);
+        await _nomad.Clock.RunAsync(start);
 
         Assert.InRange(await PassedAsync(), Seconds(600), Seconds(3600));
     }

@@ -15,8 +15,8 @@ internal sealed class NewHost
     private readonly ServerLink _link;
     private readonly IHostApplicationLifetime _lifetime;
     private readonly HostedServices _services;
-    private volatile Start? _start;
-    private volatile Preparation? _preparation;
+    private volatile Moment? _start;
+    private volatile Moment? _started;
     private volatile bool _isOver;
 
     public NewHost(ServerLink link, IHost host)
@@ -25,25 +25,25 @@ internal sealed class NewHost
         _lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
         _services = new HostedServices(host);
         // The requests of the start, of the test and of earlier services do not show that a worker has begun.
-        _lifetime.ApplicationStarted.Register(() => _preparation = new Preparation(link.RealTime.GetTimestamp(), ReadLastRequestAsync()));
+        _lifetime.ApplicationStarted.Register(() => _started = Now());
     }
 
     /// <summary>Gets whether no clock run will wait for this host again.</summary>
     public bool IsOver => _isOver || _lifetime.ApplicationStopping.IsCancellationRequested;
 
-    public void NoteStart() => _start = new Start(_link.RealTime.GetTimestamp());
+    public void NoteStart() => _start = Now();
 
     /// <summary>Notes that the workers have begun, or never will.</summary>
     public void End() => _isOver = true;
 
     public async Task<StartPhase> ReadPhaseAsync()
     {
-        if (_preparation is not { } preparation)
+        if (_started is not { } started)
         {
-            return ReadPhaseOfTheStart();
+            return await ReadPhaseOfTheStartAsync();
         }
 
-        if (await IsPreparingAsync(preparation))
+        if (await IsPreparingAsync(started))
         {
             return StartPhase.Prepares;
         }
@@ -52,7 +52,9 @@ internal sealed class NewHost
         return StartPhase.None;
     }
 
-    private StartPhase ReadPhaseOfTheStart()
+    private Moment Now() => new(_link.RealTime.GetTimestamp(), ReadLastRequestAsync());
+
+    private async Task<StartPhase> ReadPhaseOfTheStartAsync()
     {
         // A longer start is taken to wait for the clock, because a host can do all its work there.
         if (_start is not { } start || _link.RealTime.GetElapsedTime(start.Timestamp) > _link.Patience)
@@ -62,20 +64,21 @@ internal sealed class NewHost
 
         _services.TryResolve();
         var hasOthers = _services.StartedWorkers.Any() || _services.OtherServices > 1;
-        return hasOthers ? StartPhase.StartsWithOthers : StartPhase.StartsAlone;
+        return !hasOthers && await HasRequestSinceAsync(start) ? StartPhase.WorksInItsStart : StartPhase.Starts;
     }
 
-    private async Task<bool> IsPreparingAsync(Preparation preparation)
+    private async Task<bool> IsPreparingAsync(Moment started)
     {
-        if (_link.RealTime.GetElapsedTime(preparation.Timestamp) > LongestPreparation)
+        if (_link.RealTime.GetElapsedTime(started.Timestamp) > LongestPreparation)
         {
             return false;
         }
 
         _services.TryResolve();
-        return _services.StartedWorkers.Any(worker => !worker.ExecuteTask!.IsCompleted)
-            && await preparation.LastRequest == await ReadLastRequestAsync();
+        return _services.StartedWorkers.Any(worker => !worker.ExecuteTask!.IsCompleted) && !await HasRequestSinceAsync(started);
     }
+
+    private async Task<bool> HasRequestSinceAsync(Moment moment) => await moment.LastRequest != await ReadLastRequestAsync();
 
     /// <summary>Returns the number of the last request in the journal, or null if the journal is off or the server is down.</summary>
     private async Task<long?> ReadLastRequestAsync()
@@ -91,11 +94,9 @@ internal sealed class NewHost
         }
     }
 
-    private sealed record Start(long Timestamp);
-
-    /// <param name="Timestamp">The real time at which the start has ended, or the fixture has first seen the started host.</param>
+    /// <param name="Timestamp">The real time.</param>
     /// <param name="LastRequest">The number of the last request at that time.</param>
-    private sealed record Preparation(long Timestamp, Task<long?> LastRequest);
+    private sealed record Moment(long Timestamp, Task<long?> LastRequest);
 
     private sealed record Journal(long Last);
 }

@@ -6,11 +6,11 @@ internal enum StartPhase
     /// <summary>The host is not starting, and none of its workers can still be preparing.</summary>
     None,
 
-    /// <summary>The host is starting, and has nothing else that could wait. So each timer or blocking query belongs to the start.</summary>
-    StartsAlone,
+    /// <summary>The host is starting. A timer or a blocking query can be a timeout, or can belong to a service that already runs.</summary>
+    Starts,
 
-    /// <summary>The host is starting, and a timer or a blocking query can belong to a hosted service that already runs.</summary>
-    StartsWithOthers,
+    /// <summary>The start of the host has called Nomad, and nothing else runs. So it waits for its timers and blocking queries.</summary>
+    WorksInItsStart,
 
     /// <summary>The host has started, and its workers have yet to send a request or to set a timer.</summary>
     Prepares,
@@ -26,8 +26,8 @@ internal static class StartRule
     /// <param name="isSilent">Whether the service has no timer, and neither watches nor polls.</param>
     public static string? Judge(StartPhase phase, bool isSilent) => phase switch
     {
-        StartPhase.StartsAlone when isSilent => Starting,
-        StartPhase.StartsWithOthers => Starting,
+        StartPhase.Starts => Starting,
+        StartPhase.WorksInItsStart when isSilent => Starting,
         StartPhase.Prepares when isSilent => "The worker of a host has yet to send its first request, or to set its first timer.",
         _ => null,
     };
