@@ -69,6 +69,6 @@ public sealed partial class DashboardTests
     }
 
     // Links to the API are left out: the page requests those itself.
-    [GeneratedRegex("""(?:href=|src=|import |from |linkTo\()"(?!/v1/)([\w./-]+)["]""")]
+    [GeneratedRegex("""(?:href=|src=|import |from |linkTo\((?="/))"(?!/v1/)([\w./-]+)["]""")]
     private static partial Regex Links();
 }

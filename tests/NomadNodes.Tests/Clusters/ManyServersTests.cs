@@ -38,6 +38,8 @@ public sealed class ManyServersTests
 
         for (var i = 0; i < 20 && server.IsAlive; i++)
         {
+            // This method continues on the stack of the stop, which still refers to the server.
+            await Task.Yield();
             GC.Collect();
             GC.WaitForPendingFinalizers();
         }
