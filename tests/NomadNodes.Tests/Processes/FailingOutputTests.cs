@@ -24,7 +24,7 @@ public sealed class FailingOutputTests : IDisposable
     [SystemFact(Needs.DevFull)]
     public async Task Rehearse_KeepsItsReportAndItsExitCode_WithoutStandardError()
     {
-        await File.WriteAllTextAsync(Path.Combine(_directory.Path, "seed.json"), """{"Nodes": [{"Name": "a", "NodeClas": "old"}]}""");
+        await File.WriteAllTextAsync(Path.Combine(_directory.Path, "seed.json"), """{"Nodes": [{"Name": "a", "Newer": "old"}]}""");
 
         var (code, output) = await RunAsync("2>/dev/full", "rehearse", "--seed", "seed.json", "--drain", "Name == a", "--runs", "1");
 
