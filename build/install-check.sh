@@ -189,14 +189,14 @@ change Drainer.Tests/EndpointTests.cs docs/aspnet.md "$own_key" 2
 sed -i -e 's/WithNomad(nomad)/WithNomad(nomad, useClock: true)/; s/FromMinutes(10)/FromMinutes(15)/' \
     -e '/RunAsync("web"/a await nomad.Jobs.RunAsync("report", 1, j => j.OfType("batch").Ending(TimeSpan.FromMinutes(10)));' \
     Drainer.Tests/EndpointTests.cs
-excluded=$(grep -oP '(?<=dotnet test --coverlet --coverlet-exclude ")[^"]+' "$repository/docs/testing.md")
+included=$(grep -oP '(?<=dotnet test --coverlet --coverlet-include ")[^"]+' "$repository/docs/testing.md")
 dotnet add Drainer.Tests package coverlet.MTP >"$log"
 # The other tests do not set the key.
 dotnet test Drainer.Tests --no-restore --filter-class EndpointTests --results-directory coverage \
-    --coverlet --coverlet-exclude "$excluded" --coverlet-output-format cobertura >"$log"
+    --coverlet --coverlet-include "$included" --coverlet-output-format cobertura >"$log"
 printed 'succeeded: 1$'
 counted=$(grep -ohP '(?<=<package name=")[^"]+' coverage/*cobertura*.xml | sort | xargs)
-[ "$counted" = "Drainer Watcher" ] || fail "the manual's filter lets the coverage count $counted"
+[ "$counted" = Drainer ] || fail "the manual's filter lets the coverage count $counted"
 
 # A project with the package opens the dashboard. The stand-in for a browser passes the page back, which replaces the example's delay.
 rm global.json
