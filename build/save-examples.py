@@ -33,14 +33,14 @@ public sealed class Statements : IAsyncLifetime
     private NomadServer nomad = null!;
     private NomadNode node = null!;
 
-    public async Task InitializeAsync()
+    public async ValueTask InitializeAsync()
     {{
         nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         node = (await nomad.Nodes.AddAsync(3))[0];
         await nomad.Jobs.RunAsync("web", count: 3);
     }}
 
-    public async Task DisposeAsync() => await nomad.DisposeAsync();
+    public async ValueTask DisposeAsync() => await nomad.DisposeAsync();
 {methods}}}
 """, encoding="utf-8")
 print(f"{1 + len(guides)} pages: {len(blocks)} examples")
