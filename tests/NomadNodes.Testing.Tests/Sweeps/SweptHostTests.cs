@@ -22,7 +22,7 @@ public sealed partial class SweptHostTests
     [Fact]
     public async Task WorkerThatFailsAtOnce_IsReported_AlthoughItsApplicationIsDisposed()
     {
-        await using var web = new WebApplication();
+        var web = new WebApplication();
 
         var error = await FailAsync(
             run => RunAsync(run, () =>
@@ -35,6 +35,8 @@ public sealed partial class SweptHostTests
             configure: null);
 
         Assert.Contains("The service has failed: the first bug", error.Message);
+        // If the worker has failed before the end of the start, the framework throws its exception again.
+        Assert.True(await Record.ExceptionAsync(() => web.DisposeAsync().AsTask()) is null or { Message: "the first bug" });
     }
 
     [Theory]

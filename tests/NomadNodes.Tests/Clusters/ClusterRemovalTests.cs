@@ -63,13 +63,7 @@ public sealed class ClusterRemovalTests : ClusterTest
     {
         var cluster = await MakeAndRemoveAsync();
 
-        for (var i = 0; i < 20 && cluster.IsAlive; i++)
-        {
-            GC.Collect();
-            GC.WaitForPendingFinalizers();
-        }
-
-        Assert.False(cluster.IsAlive);
+        await Garbage.ShouldBeCollectedAsync(cluster);
     }
 
     [Fact]

@@ -36,15 +36,7 @@ public sealed class ManyServersTests
     {
         var server = await StartAndStopAsync();
 
-        for (var i = 0; i < 20 && server.IsAlive; i++)
-        {
-            // This method continues on the stack of the stop, which still refers to the server.
-            await Task.Yield();
-            GC.Collect();
-            GC.WaitForPendingFinalizers();
-        }
-
-        Assert.False(server.IsAlive);
+        await Garbage.ShouldBeCollectedAsync(server);
     }
 
     private static async Task<WeakReference> StartAndStopAsync()

@@ -73,11 +73,7 @@ public sealed class RestartTests : IDisposable
 
         await server.RestartAsync();
 
-        await Timeouts.WaitUntilAsync(() =>
-        {
-            GC.Collect();
-            return !earlier.IsAlive;
-        });
+        await Garbage.ShouldBeCollectedAsync(earlier);
         await server.SendOkAsync("GET", "/_emulator/requests/check?path=/v1/nodes&status=200&count=1");
         Assert.Equal(2, (await server.SendOkAsync("GET", "/_emulator/history")).GetProperty("Changes").GetArrayLength());
     }
