@@ -13,13 +13,24 @@ namespace NomadNodes.Testing.Tests;
 public sealed class DefaultAddressTests : IAsyncLifetime
 {
     private const string DefaultAddress = "http://127.0.0.1:4646";
+    private const string ServerOfExec = "NOMAD_EMULATOR_ADDR";
+
+    private readonly string? _inherited = Environment.GetEnvironmentVariable(ServerOfExec);
 
     // It stands in for the developer's agent, so that nothing is sent to the real port.
     private NomadServer _agent = null!;
 
-    public async ValueTask InitializeAsync() => _agent = await NomadServer.StartAsync();
+    public async ValueTask InitializeAsync()
+    {
+        Environment.SetEnvironmentVariable(ServerOfExec, null);
+        _agent = await NomadServer.StartAsync();
+    }
 
-    public async ValueTask DisposeAsync() => await _agent.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        Environment.SetEnvironmentVariable(ServerOfExec, _inherited);
+        await _agent.DisposeAsync();
+    }
 
     [Theory]
     [InlineData(DefaultAddress, true)]
@@ -69,6 +80,18 @@ public sealed class DefaultAddressTests : IAsyncLifetime
 
         nomad.RefuseInheritedAddress();
         await TryReadAsync("http://127.1.0.1:4646");
+
+        await _agent.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 1);
+    }
+
+    [Fact]
+    public async Task PortOfTheServerOfExec_IsNotRefused()
+    {
+        Environment.SetEnvironmentVariable(ServerOfExec, DefaultAddress);
+        await using var nomad = await NomadServer.StartAsync();
+
+        nomad.RefuseInheritedAddress();
+        await TryReadAsync();
 
         await _agent.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 1);
     }
