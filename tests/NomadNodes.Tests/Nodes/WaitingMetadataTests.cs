@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;
@@ -7,7 +6,6 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Nodes;
 
 /// <summary>Metadata that a client has accepted, and that its node does not show yet.</summary>
-[SuppressMessage("Design", "CA1001", Justification = "xunit calls DisposeAsync of IAsyncLifetime.")]
 public sealed class WaitingMetadataTests : IAsyncLifetime
 {
     private const string Metadata = $"/v1/client/metadata?node_id={TestServer.NodeId}";

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Mvc.Testing;
 using NomadNodes.Storage;
@@ -6,7 +5,6 @@ using NomadNodes.Storage;
 namespace NomadNodes.Tests.Support;
 
 /// <summary>Gives each test the whole program on a test host, with a new SQLite file that starts from <see cref="Seed"/>.</summary>
-[SuppressMessage("Design", "CA1001", Justification = "xunit calls DisposeAsync of IAsyncLifetime.")]
 public abstract class EndpointTest : IAsyncLifetime
 {
     protected const string WebNodeId = "5eed0001-0000-4000-8000-000000000001";
