@@ -76,6 +76,13 @@ withPage("a node's drawer changes the node", async (page, server) => {
   await press("Resume heartbeats");
   await press("Make unreachable");
   await press("Make reachable");
+  await press("Change a driver…");
+  await submitDialog(page, { Description: "daemon hangs" }, "Change");
+  await drawer.getByText("docker (unhealthy)").waitFor();
+  await drawer.getByText("daemon hangs").waitFor();
+  await press("Change a driver…");
+  await submitDialog(page, {}, "Change");
+  await drawer.getByText("docker, exec, raw_exec").waitFor();
   await press("Add event…");
   await submitDialog(page, { Message: "disk full" }, "Add");
   await drawer.getByText("disk full").waitFor();

@@ -11,7 +11,7 @@ withPage("each question about one node names it", async (page, server) => {
   const { NodeID, NodeName } = await runWeb(server);
   await visit(page, server, `jobs?job=default+web&node=${NodeID}`);
   const allocation = page.locator(".inner tr", { hasText: NodeName }).first();
-  for (const button of ["Drain…", "Set down", "Miss a heartbeat", "Reboot…", "Turn off", "Add event…", "Purge…", "Fail…"]) {
+  for (const button of ["Drain…", "Set down", "Miss a heartbeat", "Change a driver…", "Reboot…", "Turn off", "Add event…", "Purge…", "Fail…"]) {
     await click(button === "Fail…" ? allocation : drawer(page), button);
     assert.ok((await dialog(page).getByRole("heading").innerText()).endsWith(NodeName), button);
     await submitDialog(page, {}, "Cancel");

@@ -123,6 +123,30 @@ public sealed class NodesHandle
         return ActAsync(id, "events", new JsonArray(nodeEvent), cancellationToken);
     }
 
+    /// <summary>
+    /// Makes the agent report the health of a driver. The node gets an event, and no new allocations that need an unhealthy driver. Its
+    /// allocations keep running.
+    /// </summary>
+    /// <param name="id">The node's ID.</param>
+    /// <param name="driver">The name of a driver that the node lists, such as <c>docker</c>.</param>
+    /// <param name="healthy">Whether the driver works.</param>
+    /// <param name="detected">False for a driver that the machine lacks. It cannot be healthy.</param>
+    /// <param name="description">The driver's <c>HealthDescription</c>, or null for a usual one.</param>
+    /// <param name="cancellationToken">A token that cancels the call.</param>
+    /// <returns>The index of the write, or 0 if nothing changed.</returns>
+    /// <exception cref="NomadControlException">The node lacks the driver, its machine is off, or its heartbeats are stopped.</exception>
+    public Task<ulong> SetDriverAsync(
+        string id,
+        string driver,
+        bool healthy,
+        bool detected = true,
+        string? description = null,
+        CancellationToken cancellationToken = default)
+    {
+        var request = LinkJson.NodeOf(new { Name = driver, Healthy = healthy, Detected = detected, HealthDescription = description });
+        return ActAsync(id, "driver", request, cancellationToken);
+    }
+
     /// <summary>Makes the agent send a heartbeat.</summary>
     public Task<ulong> HeartbeatAsync(string id, CancellationToken cancellationToken = default) =>
         ActAsync(id, "heartbeat", null, cancellationToken);

@@ -42,12 +42,19 @@ internal static class NodeAgentErrors
     public static readonly ApiError NodeBooting =
         new(409, "The machine is booting, and its node has not joined. Advance the clock to the JoinsAt of GET /_emulator/node/:id.");
 
+    public static readonly ApiError MachineOff =
+        new(409, "The machine is off, so its agent reports nothing. Start it with PUT /_emulator/node/:id/reboot, and wait until it joins.");
+
     public static readonly ApiError NodeInAllPool = new(400, "node is not allowed to register in node pool \"all\"");
 
     public static readonly ApiError SecretMismatch = new(400, "node secret ID does not match. Not registering node.");
 
     public static ApiError HasJoined(Node node) =>
         new(409, $"The node {node.ID} has already joined. Leave out JoinAfter and ReadyAfter, or use PUT /_emulator/node/:id/reboot.");
+
+    public static ApiError UnknownDriver(Node node, string name) => new(400, node.Drivers is { Count: > 0 } drivers
+        ? $"Name: the node has no driver '{name}'. Use one of {string.Join(", ", drivers.Keys.Order(StringComparer.Ordinal))}."
+        : "Name: the node has no drivers. Register it with \"Fill\": true, or with Drivers.");
 
     public static ApiError MayNotUpdateAllocs(string nodeId, string status) =>
         new(400, $"node {nodeId} is not allowed to update allocs while in status {status}");

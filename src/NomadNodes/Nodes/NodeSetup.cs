@@ -12,6 +12,7 @@ internal static class NodeSetup
         .AddScoped<Machines>()
         .AddScoped<NodeRegistrar>()
         .AddScoped<NodeAgents>()
+        .AddScoped<NodeDrivers>()
         .AddScoped<NodeClientFinder>()
         .AddScoped<MachineFacts>()
         .AddScoped<NodeLoad>()

@@ -29,6 +29,9 @@ internal sealed partial class LocalClient(
     private DateTimeOffset? _due;
     private bool _hasStarted;
 
+    // The health that a test has set belongs to the machine, so it outlasts a restart and a purge.
+    private IReadOnlyDictionary<string, DriverInfo>? _lastDrivers;
+
     private enum Stage
     {
         /// <summary>The node waits for its registration.</summary>
@@ -53,18 +56,23 @@ internal sealed partial class LocalClient(
     public void OnReplaced(Snapshot snapshot)
     {
         _id = LocalClients.IdOf(snapshot.Identity.ServerId);
+        _lastDrivers = snapshot.Nodes.Find(_id)?.Record.Drivers;
         // A machine that is off skips the registration, because a registration would start it.
         Enter(states.Of(_id).IsOff ? Stage.Ready : Stage.Coming);
     }
 
     public void OnCommitted(Snapshot snapshot, IReadOnlyList<StateChange> changes)
     {
-        if (_stage is Stage.Coming or Stage.Returning)
+        if (!changes.IdsIn(StateTable.Nodes).Contains(_id))
         {
             return;
         }
 
-        if (changes.IdsIn(StateTable.Nodes).Contains(_id) && snapshot.Nodes.Find(_id) is null)
+        if (snapshot.Nodes.Find(_id) is { } row)
+        {
+            _lastDrivers = row.Record.Drivers;
+        }
+        else if (_stage is not (Stage.Coming or Stage.Returning))
         {
             Enter(Stage.Returning);
         }
@@ -91,8 +99,9 @@ internal sealed partial class LocalClient(
             return StepResult.Until(_due);
         }
 
+        var node = DriverHealth.Restore(LocalClients.CreateNode(_id, mode.Settings, _address), _lastDrivers);
         // The agent starts together with the server. It keeps running when the state is replaced.
-        Expect(await registrar.RegisterAsync([LocalClients.CreateNode(_id, mode.Settings, _address)], restartsAgents: !_hasStarted));
+        Expect(await registrar.RegisterAsync([node], restartsAgents: !_hasStarted));
         _hasStarted = true;
         Enter(Stage.Registered);
         return StepResult.Acted;

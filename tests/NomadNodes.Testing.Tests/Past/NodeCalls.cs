@@ -66,6 +66,11 @@ internal static class NodeCalls
         }),
         new("Nodes.SetReachableAsync(id, reachable)", ["node web-1"], async (past, _) =>
             Assert.False((await past.Nomad.Nodes.SetReachableAsync(Veteran, reachable: false)).Reachable)),
+        new("Nodes.SetDriverAsync(id, driver, healthy)", VeteranAndItsJobs, async (past, round) =>
+        {
+            Assert.Equal(round == 1, await past.Nomad.Nodes.SetDriverAsync(Veteran, "docker", healthy: false) > 0);
+            Assert.Equal("Driver", (await past.VeteranAsync()).Events[^1].Subsystem);
+        }),
         new("Nodes.SetUsageAsync(id)", [], async (past, _) =>
         {
             await past.Nomad.Nodes.SetUsageAsync(Veteran, memory: 0.5);

@@ -67,6 +67,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("PUT /node/{id}/reboot", 4, () => Pick("{}", """{"JoinAfter": "5s", "Meta": {"tag": "c"}}""", $$"""{"Meta": null{{Boot}}}""")),
         ("PUT /node/{id}/status", 4, () => $$"""{"Status": "{{Pick("ready", "ready", "down", "initializing", "disconnected")}}"}"""),
         ("PUT /node/{id}/events", 1, () => """[{"Message": "disk full"}]"""),
+        ("PUT /node/{id}/driver", 2, () => $$"""{"Name": "{{Pick("docker", "docker", "qemu")}}", "Healthy": {{Flag()}}}"""),
         ("PUT /node/{id}/heartbeat", 2, None),
         ("PUT /node/{id}/expire", 3, None),
         ("PUT /node/{id}/silence", 4, () => $$"""{"Silent": {{Flag()}}}"""),

@@ -39,6 +39,7 @@ public sealed class NodeLifeRunTests
         new("PUT", Agent + "/heartbeat"),
         new("PUT", Agent + "/expire"),
         new("PUT", Agent + "/events", $"[{string.Join(',', Enumerable.Repeat("""{"Message": "disk full"}""", NodeEvents.Max))}]"),
+        new("PUT", Agent + "/driver", """{"Name": "docker", "Healthy": false}"""),
         new("PUT", Agent + "/usage", """{"Cpu": 0.5}"""),
         new("PUT", Agent + "/client", """{"Step": "set", "Job": "web", "ClientStatus": "failed"}"""),
         new("PUT", "/_emulator/nodes", """{"ID": "{id}", "Status": "down"}"""),

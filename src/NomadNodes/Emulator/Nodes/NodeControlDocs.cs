@@ -63,6 +63,25 @@ internal static class NodeControlDocs
             """,
     };
 
+    public static readonly EndpointDoc Driver = ControlDocs.Node(
+        "Change the health of a node's driver",
+        "The agent [reports the driver](add-and-fail-nodes.md#break-a-driver) as a real one does. `Index` is 0 if nothing has changed. "
+            + "The call returns 400 if the node does not list the driver, and 409 if its machine is off or its heartbeats are stopped.",
+        new BodyDoc(
+            "Name and Healthy are required.",
+            new Example(
+                """{"Name": "docker", "Healthy": false, "Detected": true, "HealthDescription": "Failed to connect to docker daemon"}""",
+                typeof(DriverRequest))),
+        ControlDocs.Index("Done.")) with
+    {
+        Details = """
+            * `Detected` is true by default. A healthy driver must be detected.
+            * The default `HealthDescription` is `Healthy` for a healthy driver, and the text of the example for `docker`. For another
+              driver, it is `Unhealthy`, or empty if the driver is not detected.
+            * A healthy driver has the node's attributes that begin with `driver.NAME`. An unhealthy one has none.
+            """,
+    };
+
     public static readonly EndpointDoc Heartbeat = ControlDocs.Node(
         "Send a heartbeat",
         "The node becomes ready, as after the [heartbeat](add-and-fail-nodes.md#heartbeats) of a real agent. The call returns 409 if the "

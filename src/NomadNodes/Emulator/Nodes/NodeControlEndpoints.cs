@@ -21,6 +21,7 @@ internal static class NodeControlEndpoints
         node.MapGet("", ShowAsync).Describe(() => NodeControlDocs.Show);
         node.MapPut("/status", SetStatusAsync).Describe(() => NodeControlDocs.Status);
         node.MapPut("/events", AddEventsAsync).Describe(() => NodeControlDocs.Events);
+        node.MapPut("/driver", SetDriverAsync).Describe(() => NodeControlDocs.Driver);
         node.MapPut("/heartbeat", HeartbeatAsync).Describe(() => NodeControlDocs.Heartbeat);
         node.MapPut("/expire", ExpireAsync).Describe(() => NodeControlDocs.Expire);
         node.MapPut("/silence", SetSilentAsync).Describe(() => NodeControlDocs.Silence);
@@ -45,6 +46,10 @@ internal static class NodeControlEndpoints
     private static async Task<ControlResult<IndexResponse>> AddEventsAsync(
         ControlBody<EventsRequest> body, NodeId node, NodeAgents agents) =>
         (await agents.AddEventsAsync(node.Key, body.Value.Events)).ToResult();
+
+    private static async Task<ControlResult<IndexResponse>> SetDriverAsync(
+        ControlBody<DriverRequest> body, NodeId node, NodeDrivers drivers) =>
+        (await drivers.ReportAsync(node.Key, body.Value.ToHealth())).ToResult();
 
     private static async Task<ControlResult<IndexResponse>> HeartbeatAsync(ControlBody<NoRequest> _, NodeId node, NodeAgents agents) =>
         (await agents.HeartbeatAsync(node.Key)).ToResult();

@@ -166,9 +166,7 @@ internal sealed class NodeAgents(
             _ => NodeAgentErrors.NodeNotFound,
         });
 
-    /// <summary>
-    /// Adds events that the agent reports. Nomad: this changes the index of the nodes table, but not the ModifyIndex of the node.
-    /// </summary>
+    /// <summary>Adds events that the agent reports.</summary>
     public Task<Outcome<ulong>> AddEventsAsync(UuidKey id, IReadOnlyList<NodeEvent> events) => store.WriteAsync<Outcome<ulong>>(write =>
     {
         if (write.Nodes.Find(id) is not { } node)
@@ -176,11 +174,7 @@ internal sealed class NodeAgents(
             return statuses.Missing(id);
         }
 
-        var index = write.NextIndex();
-        NodeEvent[] stamped =
-            [.. events.Select(one => one with { CreateIndex = index, Timestamp = one.Timestamp.IsZero ? write.Now : one.Timestamp })];
-        NodeChange.Put(write, node with { Events = NodeEvents.Append(node.Events, stamped) }, EventType.NodeStreamEvent);
-        return index;
+        return NodeChange.AddEvents(write, node, events);
     });
 
     /// <summary>Removes a node whose agent has left permanently. Returns 0 for a node that was still to join.</summary>
@@ -213,7 +207,7 @@ internal sealed class NodeAgents(
                 states.Remove(id);
                 break;
             case (AgentStepKind.SendMetadata, { } node):
-                NodeMetadata.Send(write, node, agent.Metadata!.ApplyTo(node), evaluations);
+                NodeChange.Send(write, node, agent.Metadata!.ApplyTo(node), evaluations);
                 break;
             case (AgentStepKind.BecomeReady, { } node):
                 if (node.Status != NodeStatus.Initializing

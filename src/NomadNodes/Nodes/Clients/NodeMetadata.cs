@@ -35,28 +35,16 @@ internal sealed class NodeMetadata(StateStore store, NodeAgentStates agents, Nod
             {
                 // The test's change must not shorten the wait of the service's.
                 agents.SetMetadata(key, layers, dueAt);
-                Send(write, known, layers.ApplyTo(known, changes.Keys), evaluations);
+                NodeChange.Send(write, known, layers.ApplyTo(known, changes.Keys), evaluations);
             }
             else
             {
                 agents.SetMetadata(key, layers);
-                Send(write, known, layers.ApplyTo(known), evaluations);
+                NodeChange.Send(write, known, layers.ApplyTo(known), evaluations);
             }
 
             return Bytes(layers);
         });
-
-    /// <summary>Stores a node with its new metadata. Nomad: if no value changes, this is a write without evaluations.</summary>
-    public static void Send(WriteTransaction write, Node known, Node sent, NodeEvaluations evaluations)
-    {
-        var index = write.NextIndex();
-        var changed = sent with { ModifyIndex = index, StatusUpdatedAt = write.Now.UnixSeconds };
-        NodeChange.Put(write, changed with { ComputedClass = ComputedClass.Of(changed) }, EventType.NodeRegistration);
-        if (NodeDifference.RequiresEvaluations(known, changed))
-        {
-            evaluations.Create(write, changed, index);
-        }
-    }
 
     /// <summary>
     /// Gets the metadata of an agent that registers, or null if it has only that of its configuration. Nomad: a client keeps what was set

@@ -62,9 +62,10 @@ internal sealed class BlockedEvaluations
     /// Gets the evaluations for which one of the nodes may have free resources. Nomad: classes that are known to be ineligible are skipped,
     /// unless the constraints of the job refer to unique values.
     /// </summary>
-    /// <remarks><paramref name="nodes"/>: the nodes that have become usable, have changed, or have more free resources.</remarks>
-    public IEnumerable<(UuidKey Id, Evaluation Eval)> For(List<Node> nodes, Snapshot state) => _blocked
-        .Where(one => nodes.Exists(node => MaySuit(one.Value, node.ComputedClass)) || HasFeasibleNode(one.Value, nodes, state))
+    /// <param name="nodes">The nodes that have become usable, have changed, or have more free resources.</param>
+    /// <param name="newOffers">Those of them with <see cref="NodeNews.Offer"/>, which no attempt has judged as they are.</param>
+    public IEnumerable<(UuidKey Id, Evaluation Eval)> For(List<Node> nodes, List<Node> newOffers, Snapshot state) => _blocked
+        .Where(one => nodes.Exists(node => MaySuit(one.Value, node.ComputedClass)) || HasFeasibleNode(one.Value, newOffers, state))
         .Select(one => (one.Key, one.Value));
 
     private static bool MaySuit(Evaluation eval, string computedClass) =>

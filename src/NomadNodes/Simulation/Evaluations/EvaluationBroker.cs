@@ -165,11 +165,19 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
     private void Unblock(Snapshot snapshot)
     {
         List<Node> nodes = [];
+        List<Node> newOffers = [];
         foreach (var id in _changedNodes)
         {
-            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record) is { } node)
+            var node = snapshot.Nodes.Find(id)?.Record;
+            var news = _readyNodes.Check(id, node);
+            if (news is not NodeNews.None)
             {
-                nodes.Add(node);
+                nodes.Add(node!);
+            }
+
+            if (news is NodeNews.Offer)
+            {
+                newOffers.Add(node!);
             }
         }
 
@@ -188,7 +196,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
             return;
         }
 
-        foreach (var (id, eval) in _blocked.For(nodes, snapshot))
+        foreach (var (id, eval) in _blocked.For(nodes, newOffers, snapshot))
         {
             SetReady(id, eval);
         }

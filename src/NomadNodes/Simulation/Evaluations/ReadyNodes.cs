@@ -18,21 +18,33 @@ internal sealed class ReadyNodes
         }
     }
 
-    /// <summary>
-    /// Returns a node that has become usable or may offer more than before, and otherwise null. Nomad: a node that becomes ready counts
-    /// even if it is ineligible.
-    /// </summary>
-    public Node? Check(UuidKey id, Node? node)
+    /// <summary>Gets what is new about a node. Nomad: a node that becomes ready counts even if it is ineligible.</summary>
+    public NodeNews Check(UuidKey id, Node? node)
     {
         if (node is not { Status: NodeStatus.Ready })
         {
             _known.Remove(id);
-            return null;
+            return NodeNews.None;
         }
 
-        var mayHaveRoom = !_known.TryGetValue(id, out var known) || (CandidateNodes.IsUsable(node) && !OffersTheSame(known, node));
+        var news = _known.TryGetValue(id, out var known) ? Compare(known, node) : NodeNews.Offer;
         _known[id] = node;
-        return mayHaveRoom ? node : null;
+        return news;
+    }
+
+    private static NodeNews Compare(Node known, Node node)
+    {
+        if (!CandidateNodes.IsUsable(node))
+        {
+            return NodeNews.None;
+        }
+
+        if (!OffersTheSame(known, node))
+        {
+            return NodeNews.Offer;
+        }
+
+        return ReferenceEquals(known.Drivers, node.Drivers) ? NodeNews.None : NodeNews.DriverHealth;
     }
 
     // Collections are compared by reference. A registration replaces them, and Nomad wakes blocked evaluations for each registration.
@@ -44,6 +56,16 @@ internal sealed class ReadyNodes
         && known.ReservedResources == node.ReservedResources
         && ReferenceEquals(known.Attributes, node.Attributes)
         && ReferenceEquals(known.Meta, node.Meta)
-        && ReferenceEquals(known.Drivers, node.Drivers)
         && ReferenceEquals(known.HostVolumes, node.HostVolumes);
+}
+
+internal enum NodeNews
+{
+    None,
+
+    /// <summary>Only the health of a driver has changed, which leaves the node in its class.</summary>
+    DriverHealth,
+
+    /// <summary>The node has become usable, or may offer more than before.</summary>
+    Offer,
 }

@@ -37,6 +37,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime
     public async Task Export_IsASeed_AndTheListsAgree()
     {
         await _server.SendAsync("PUT", "/v1/namespace", """{"Name": "prod", "Description": "that counts"}""");
+        var sick = (await _server.SendOkAsync("GET", "/v1/nodes?filter=Status%3D%3Dready"))[0].GetProperty("ID");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{sick}/driver", """{"Name": "docker", "Healthy": false}""");
         var file = Path.Combine(_folder.Path, "seed.json");
 
         var (code, output, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--output=" + file, "--keep-values");

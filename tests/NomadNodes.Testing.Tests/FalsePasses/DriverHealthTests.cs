@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using NomadNodes.Settings;
+
+namespace NomadNodes.Testing.Tests.FalsePasses;
+
+/// <summary>Runs the row "No driver fails" of docs/false-passes.md, with services that make sick nodes ineligible.</summary>
+public sealed class DriverHealthTests
+{
+    public enum Controller
+    {
+        Correct,
+        BlamesUndetectedDrivers,
+        ReadsOnlyTheStatus,
+        NeverUndoes,
+    }
+
+    [Theory]
+    [InlineData(Controller.Correct, true, true)]
+    [InlineData(Controller.BlamesUndetectedDrivers, false, false)]
+    [InlineData(Controller.ReadsOnlyTheStatus, true, false)]
+    [InlineData(Controller.NeverUndoes, true, false)]
+    public async Task OnlyTheCorrectService_PassesBothTests(Controller controller, bool passesFirstTest, bool passesWithAFailure)
+    {
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var nodes = await nomad.Nodes.AddAsync(3);
+
+        var atFirst = await RunServiceAsync(nomad, controller);
+        await nomad.Nodes.SetDriverAsync(nodes[0].ID, "docker", healthy: false);
+        var afterFailure = await RunServiceAsync(nomad, controller);
+        await nomad.Nodes.SetDriverAsync(nodes[0].ID, "docker", healthy: true);
+        var afterRecovery = await RunServiceAsync(nomad, controller);
+
+        Assert.Equal(passesFirstTest, atFirst is []);
+        Assert.Equal(passesWithAFailure, afterFailure.SequenceEqual([nodes[0].ID]) && afterRecovery is []);
+        await nomad.Warnings.ShouldBeEmptyAsync();
+    }
+
+    /// <summary>Runs one pass of the service, and returns the nodes that are ineligible afterwards.</summary>
+    private static async Task<List<string>> RunServiceAsync(NomadServer nomad, Controller controller)
+    {
+        using var http = nomad.CreateClient();
+        foreach (var node in (await http.GetFromJsonAsync<JsonArray>("/v1/nodes"))!)
+        {
+            var isSick = IsSick(node!, controller);
+            if (isSick || controller is not Controller.NeverUndoes)
+            {
+                await http.PutAsJsonAsync($"/v1/node/{node!["ID"]}/eligibility", new { Eligibility = isSick ? "ineligible" : "eligible" });
+            }
+        }
+
+        return [.. (await nomad.Nodes.ListAsync("SchedulingEligibility == ineligible")).Select(node => node.ID)];
+    }
+
+    private static bool IsSick(JsonNode node, Controller controller)
+    {
+        var unhealthy = node["Drivers"]!.AsObject().Select(driver => driver.Value!).Where(driver => !(bool)driver["Healthy"]!);
+        return controller switch
+        {
+            Controller.BlamesUndetectedDrivers => unhealthy.Any(),
+            Controller.ReadsOnlyTheStatus => (string?)node["Status"] != "ready",
+            _ => unhealthy.Any(driver => (bool)driver["Detected"]!),
+        };
+    }
+}
