@@ -58,9 +58,10 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
                 : new ApiError(400, $"Nodes[{missing}]: the node '{Nodes[missing]}' does not exist.");
         }
 
-        if (!RowFilter<Node>.Create(Filter!, () => NodeFilterType.Instance, aborted).Succeeded(out var filter, out var unreadable))
+        // The errors of RowFilter are those of Nomad's lists, which speak of pages.
+        if (!Filtering.Filter.TryParse(RawText.Bytes(Filter!), out var expression, out var unreadable))
         {
-            return new ApiError(400, $"Filter: {unreadable!.Text}");
+            return new ApiError(400, $"Filter: {unreadable}");
         }
 
         var all = Tables.RecordsOf(state.Nodes).ToArray();
@@ -70,10 +71,10 @@ internal sealed class RehearseRequest : IControlRequest<RehearseRequest>
         }
 
         var matches = new bool[all.Length];
-        filter.Match(all, matches, out var failed);
+        expression.Compile(NodeFilterType.Instance, aborted).Match(all, matches, out var failed);
         if (failed is not null)
         {
-            return new ApiError(400, $"Filter: {failed.Text}");
+            return new ApiError(400, $"Filter: {failed}");
         }
 
         var selected = all.Where((_, i) => matches[i]).ToList();
