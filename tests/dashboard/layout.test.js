@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import axe from "axe-core";
-import { click, main, runWeb, tab, web, withPage } from "./steps.js";
+import { click, drainPool, main, runWeb, tab, visit, web, withPage } from "./steps.js";
 
 const boxesOf = elements => elements.evaluateAll(all => all.map(element => element.getBoundingClientRect().toJSON()));
 
@@ -39,6 +39,20 @@ withPage("a request shows when it arrived on the cluster's clock", async (page, 
 withPage("the list of nodes shows their short IDs", async page => {
   await page.getByLabel("Show").selectOption("list");
   await main(page).getByRole("row", { name: "nomad-4" }).getByRole("cell", { name: "f7476465", exact: true }).waitFor();
+});
+
+withPage("the buttons of the jobs are visible beside an open node", async (page, server) => {
+  await drainPool(server, -1);
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  const [{ ID }] = await server.send("GET", "/v1/nodes");
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await visit(page, server, `jobs?node=${ID}`);
+  await main(page).getByRole("row", { name: "webapp" }).waitFor();
+  await page.getByRole("complementary", { name: "Node" }).waitFor();
+
+  const [{ right: edge }] = await boxesOf(main(page));
+  const buttons = await boxesOf(main(page).getByRole("button"));
+  assert.deepEqual(buttons.filter(({ right }) => right > edge), []);
 });
 
 withPage("the tabs of a phone are large enough for a finger", async page => {
