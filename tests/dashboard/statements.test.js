@@ -17,6 +17,12 @@ withPage("the cards say that a snapshot has the machines, and that a file has no
   await main(page).getByText(/^A file has no machines.*A snapshot has them/).waitFor();
 });
 
+withPage("the cards of snapshots and clusters say how long these last", async page => {
+  await tab(page, "State");
+  await main(page).getByText("Snapshots last until the server stops.").waitFor();
+  await main(page).getByText("Additional clusters last until the server stops.").waitFor();
+});
+
 withPage("an action on several nodes says how many succeeded, and names the others", async (page, server) => {
   const ids = await addNodes(server, "pick-1", "pick-2", "pick-3", "pick-4", "pick-5");
   await visit(page, server, "fleet?find=pick");
@@ -81,6 +87,22 @@ withPage("the unknown paths are cleared with the requests", async (page, server)
     await box.waitFor({ state: "detached" });
   }
   assert.equal((await server.send("GET", "/_emulator")).Requests.Unknown["GET /v1/nope"], 2);
+});
+
+withPage("a frozen list of requests is cleared, unless the user cancels", async (page, server) => {
+  const row = main(page).getByRole("row", { name: "/v1/nodes" });
+  await fetch(`${server.address}/v1/nodes`);
+  await tab(page, "Requests");
+  await row.waitFor();
+  await click(page, "Freeze list");
+  await click(page, "Clear…");
+  await submitDialog(page, {}, "Cancel");
+  assert.ok(await row.isVisible());
+
+  await click(page, "Clear…");
+  await submitDialog(page, {}, "Clear");
+  await row.waitFor({ state: "detached" });
+  assert.ok(await page.getByRole("button", { name: "Freeze list", pressed: true }).isVisible());
 });
 
 withPage("a drain that a snapshot brings back has a second bar", async (page, server) => {

@@ -39,7 +39,7 @@ customElements.define("nn-requests", class extends HTMLElement {
           button.setAttribute("aria-pressed", String(this.#frozen !== null));
           this.#show();
           break;
-        case "clear": await confirm("Clear the journal", `Removes ${plural(model.requests.size, "request")}. Tests that check the journal no longer find them.`, "Clear", () => act("DELETE", "/_emulator/requests")); break;
+        case "clear": await this.#clear(); break;
         case "details": await showDetails(Number(button.value)); break;
         case "fault": if (entry) set({ method: entry.Method, path: entry.Target.split("?")[0] }, "faults"); break;
       }
@@ -48,6 +48,15 @@ customElements.define("nn-requests", class extends HTMLElement {
 
   get #entries() {
     return this.#frozen ?? [...model.requests.values()];
+  }
+
+  async #clear() {
+    const text = `Removes ${plural(model.requests.size, "request")}. Tests that check the journal no longer find them.`;
+    const isCleared = await confirm("Clear the journal", text, "Clear", () => act("DELETE", "/_emulator/requests"));
+    if (isCleared && this.#frozen) {
+      this.#frozen = [];
+      this.#show();
+    }
   }
 
   #show() {

@@ -44,7 +44,7 @@ customElements.define("nn-state", class extends HTMLElement {
       <section class="card"><h2>File</h2><p class="hint">The state as JSON. Each file can be a seed, too. A download has no secrets of tokens or variables, so it is no <a href="${linkTo("/_emulator/docs/back-up-data.md")}" target="_blank">backup</a>.</p>
         <p class="hint">A file has no machines: after an upload, no machine is off, silent, unreachable or booting. A snapshot has them.</p>
         <footer><button data-do="download">Download the state</button> <label class="button">Upload a state or seed<input type="file" accept=".json,application/json"></label></footer></section>
-      <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own.</p>
+      <section class="card"><h2>Clusters</h2><p class="hint">One server can run many, each with a state, a clock and faults of its own. Additional clusters last until the server stops.</p>
         ${info?.AtOwnPort ? html`<p>This port reaches only the cluster <b>${info.Name}</b>. To manage clusters, open the server's own address.</p>` : html`
           <table>${["", ...model.clusters].map(clusterRow)}</table><footer><button data-do="create">Create a cluster…</button></footer>`}</section>
       <section class="card"><h2>This server</h2>
