@@ -35,8 +35,9 @@ withPage("each shortage has its own row, whatever the count is afterwards", asyn
   assert.deepEqual([Count, Shortages.length, Shortages[0].Duration], [0, 2, "59m59s"]);
   const [outage, scaling, ...others] = await rows.allInnerTexts();
   assert.match(outage, /nomad-\d+ drain started.*Not placed: no eligible node.*as few as 0 of 12.*59m 59s below/s);
+  assert.doesNotMatch(outage, /scaled/);
   assert.ok(outage.includes(Shortages[0].Start.slice(11, 19)), outage);
-  assert.match(scaling, /as few as 9 of 12.*\d ms below/s);
+  assert.match(scaling, /scaled from 9 to 12.*as few as 9 of 12.*\d ms below/s);
   assert.equal(await rows.last().locator(".failed").count(), 0);
   assert.deepEqual(others, []);
   await main(page).getByRole("row", { name: "prod/example" }).getByText("Not placed: no eligible node").waitFor();

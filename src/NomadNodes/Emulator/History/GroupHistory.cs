@@ -15,6 +15,7 @@ internal sealed class GroupHistory(GroupKey key)
     private DateTimeOffset? _belowSince;
     private LowestPoint? _lowestAt;
     private int? _lowest;
+    private int? _lastDesired;
     private bool _hasHadCount;
     private GroupCourse? _course;
 
@@ -74,6 +75,8 @@ internal sealed class GroupHistory(GroupKey key)
             _lost.Remove(_lost.Max);
         }
 
+        var scaling = Desired > _lastDesired ? new Scaling(_lastDesired.Value, Desired.Value) : null;
+        _lastDesired = Desired;
         _course = Course.Continue(Running + _stopping, time);
         _hasHadCount |= Count > 0;
         IsWatched |= Count > 0 && Running >= Count;
@@ -92,7 +95,7 @@ internal sealed class GroupHistory(GroupKey key)
 
         if (Running < Count)
         {
-            Shortages.Continue(index, time, Running, Count, before);
+            Shortages.Continue(index, time, Running, Count, scaling, before);
             return;
         }
 
@@ -114,7 +117,7 @@ internal sealed class GroupHistory(GroupKey key)
     public void Forget(Snapshot previous, DateTimeOffset end)
     {
         (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(end), null, 0, 0, 0);
-        (IsWatched, IsInJob, Desired, Limit, LastNode) = (false, false, null, 0, "");
+        (IsWatched, IsInJob, Desired, _lastDesired, Limit, LastNode) = (false, false, null, null, 0, "");
         _lost.Clear();
         Shortages.CutOff(end, previous);
         Shortages.ForgetMissing();

@@ -45,8 +45,9 @@ internal sealed class GroupShortages(GroupKey key)
     }
 
     /// <summary>Follows a write after which the group is below its count.</summary>
+    /// <param name="scaling">How the write has raised the count, or null.</param>
     /// <param name="before">The state before the write, which still has the evaluation that was blocked.</param>
-    public void Continue(ulong index, DateTimeOffset time, int running, int count, Snapshot before)
+    public void Continue(ulong index, DateTimeOffset time, int running, int count, Scaling? scaling, Snapshot before)
     {
         if (_open is { Unplaced: null } && PlacedOn is not null && UnplacedIn(before) is { } reason)
         {
@@ -58,6 +59,11 @@ internal sealed class GroupShortages(GroupKey key)
         if (running < _open.Lowest)
         {
             _open = _open with { Lowest = running, Count = count };
+        }
+
+        if (scaling is not null && _open.Scaling is null)
+        {
+            _open = _open with { Scaling = scaling };
         }
 
         if (_missing.Count > 0 && _open.Causes.Count < MaxCauses)

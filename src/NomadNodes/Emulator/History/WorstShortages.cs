@@ -37,16 +37,31 @@ internal sealed record ShortPeriod(ulong Index, DateTimeOffset Start, int Lowest
     /// <summary>Gets the name of the new node that ended the wait for room, or null.</summary>
     public string? JoinedNode { get; init; }
 
+    public Scaling? Scaling { get; init; }
+
     // A restore can set a manual clock back.
     public ShortPeriod Until(DateTimeOffset end) => this with { Length = end > Start ? end - Start : TimeSpan.Zero };
 
-    public Shortage ToView() => new(Index, Start, Lowest, Count, DurationText.Of(Length), Causes, Unplaced);
+    public Shortage ToView() => new(Index, Start, Lowest, Count, DurationText.Of(Length), Causes, Scaling, Unplaced);
 }
 
 /// <summary>A time in which a group ran fewer allocations than its count.</summary>
 /// <param name="Index">The index of the write with which it began.</param>
 /// <param name="Lowest">The fewest allocations that ran in it.</param>
 /// <param name="Count">The group's count at that moment.</param>
+/// <param name="Scaling">The first rise of the group's count in it, or null.</param>
 /// <param name="Unplaced">Why the scheduler found no node, or null if it did.</param>
 internal sealed record Shortage(
-    ulong Index, DateTimeOffset Start, int Lowest, int Count, string Duration, IReadOnlyList<HistoryChange> Causes, string? Unplaced);
+    ulong Index,
+    DateTimeOffset Start,
+    int Lowest,
+    int Count,
+    string Duration,
+    IReadOnlyList<HistoryChange> Causes,
+    Scaling? Scaling,
+    string? Unplaced);
+
+/// <summary>A rise of the count of a service's group.</summary>
+/// <param name="From">The count before it. That of a stopped job is 0.</param>
+/// <param name="To">The count after it.</param>
+internal sealed record Scaling(int From, int To);

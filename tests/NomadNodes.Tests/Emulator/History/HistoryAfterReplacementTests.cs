@@ -86,6 +86,35 @@ public sealed class HistoryAfterReplacementTests : IAsyncLifetime
         Assert.Contains("distinct_hosts", shortage.GetProperty("Unplaced").GetString(), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Shortage_HasTheScalingThatBeganIt()
+    {
+        await RegisterAsync("web", count: 2);
+        await AdvanceAsync("1m");
+
+        await RegisterAsync("web", count: 4);
+        await RegisterAsync("web", count: 5);
+
+        var scaling = Assert.Single((await GroupAsync("web")).GetProperty("Shortages").EnumerateArray()).GetProperty("Scaling");
+        Assert.Equal((2, 4), (scaling.GetProperty("From").GetInt32(), scaling.GetProperty("To").GetInt32()));
+    }
+
+    [Fact]
+    public async Task Shortage_HasNoScaling_IfARestoreBringsAHigherCountBack()
+    {
+        await RegisterAsync("web", count: 3);
+        await AdvanceAsync("1m");
+        await DrainAsync(_nodes[0]);
+        var restore = await SaveAsync("restore");
+        await RegisterAsync("web", count: 2);
+
+        await restore();
+        await AdvanceAsync("1m");
+
+        var shortages = (await GroupAsync("web")).GetProperty("Shortages").EnumerateArray();
+        Assert.Equal([JsonValueKind.Null, JsonValueKind.Null], shortages.Select(shortage => shortage.GetProperty("Scaling").ValueKind));
+    }
+
     /// <summary>The canary finds no node, but the missing allocation needs none.</summary>
     [Fact]
     public async Task Shortage_GetsNoReasonFromOtherAllocations_IfItsAllocationRunsAgain()

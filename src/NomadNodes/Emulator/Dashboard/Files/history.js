@@ -10,7 +10,8 @@ import { dateText, durationText, listText, nanoseconds, plural } from "./text.js
 /** @typedef {{Method: string, Path: string}} Cause */
 /** @typedef {{Change: string, EndedBy?: string, Request: Cause | null}} Effect */
 /** @typedef {Effect & {Index: number, Time: string, Kind: string, ID: string, Name: string}} Change */
-/** @typedef {{Start: string, Duration: string, Lowest: number, Count: number, Causes: Change[], Unplaced: string | null}} Shortage */
+/** @typedef {{Causes: Change[], Scaling: {From: number, To: number} | null, Unplaced: string | null}} Reasons */
+/** @typedef {Reasons & {Start: string, Duration: string, Lowest: number, Count: number}} Shortage */
 /** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Count: number, Running: number, Shortages: Shortage[]}} Group */
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
@@ -175,6 +176,15 @@ function drainChart(all) {
         dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
 }
 
+/** @param {Reasons} shortage @returns {string[]} */
+function causesOf({ Causes, Scaling }) {
+  const changes = Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`);
+  if (!Scaling) return changes;
+  // A stopped job has the count 0, too.
+  const scaling = Scaling.From === 0 ? `started with a count of ${Scaling.To}` : `scaled from ${Scaling.From} to ${Scaling.To}`;
+  return [scaling, ...changes];
+}
+
 /** @param {Group[]} groups @returns {unknown} */
 function shortages(groups) {
   /** A group of one allocation is briefly down in every drain, so that is not severe. @param {Shortage} one */
@@ -183,7 +193,7 @@ function shortages(groups) {
   return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the worst times of each</small></h2>
     <table>${rows.sort((a, b) => isSevere(b) - isSevere(a) || b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
       <td class="wide">${jobName({ Namespace: row.Namespace, ID: row.JobID })} <small>${row.TaskGroup}, from ${dateText(new Date(row.Start))}</small>
-        <div class="hint">${listText(row.Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`), mostNames)}</div>
+        <div class="hint">${listText(causesOf(row), mostNames)}</div>
         ${row.Unplaced && html`<div class="failed">Not placed: ${row.Unplaced}</div>`}</td>
       <td><div class="${row.Lowest === 0 && "failed"}">as few as ${row.Lowest} of ${row.Count}</div><div>${durationText(row.seconds)} below</div></td></tr>`)}</table>
     ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "further time")} not shown.</p>`}</section>`;
