@@ -4,11 +4,15 @@ import { test } from "node:test";
 import { open, start } from "./server.js";
 import { click, drainPool, main, runWeb, submitDialog, tab, visit, web, withPage } from "./steps.js";
 
+const worstTimes = page => page.getByRole("region", { name: "Worst times" });
+
+const shortJobs = page => page.getByRole("region", { name: "Below count at present" });
+
 withPage("the time below the count grows with a running clock, also without a drain", async (page, server) => {
   await drainPool(server, -1);
   await server.send("POST", "/_emulator/clock/advance", { By: "61s" });
   await tab(page, "History");
-  const row = main(page).getByRole("row", { name: "webapp" });
+  const row = worstTimes(page).getByRole("row", { name: "webapp" });
   await row.getByText("1m below").waitFor();
   await main(page).getByText("ended by force").first().waitFor();
   await server.send("PUT", "/_emulator/clock", { Mode: "real" });
@@ -29,7 +33,7 @@ withPage("each shortage has its own row, whatever the count is afterwards", asyn
   await advance("1m");
   await visit(page, server, "history");
 
-  const rows = main(page).getByRole("row", { name: "webapp" });
+  const rows = worstTimes(page).getByRole("row", { name: "webapp" });
   await rows.first().waitFor();
   const { Count, Shortages } = (await server.send("GET", "/_emulator/history")).Groups.find(group => group.JobID === "webapp");
   assert.deepEqual([Count, Shortages.length, Shortages[0].Duration], [0, 2, "59m59s"]);
@@ -40,8 +44,45 @@ withPage("each shortage has its own row, whatever the count is afterwards", asyn
   assert.match(scaling, /scaled from 9 to 12.*as few as 9 of 12.*\d ms below/s);
   assert.equal(await rows.last().locator(".failed").count(), 0);
   assert.deepEqual(others, []);
-  await main(page).getByRole("row", { name: "prod/example" }).getByText("Not placed: no eligible node").waitFor();
+  await worstTimes(page).getByRole("row", { name: "prod/example" }).getByText("Not placed: no eligible node").waitFor();
 });
+
+withPage("History lists the jobs that the header counts, and says which groups it has never seen complete", async (page, server) => {
+  const advance = By => server.send("POST", "/_emulator/clock/advance", { By });
+  await drainPool(server, -1);
+  await advance("1m");
+  await visit(page, server, "history");
+  await shortJobs(page).getByRole("row", { name: "webapp" }).getByText("0 of 9", { exact: true }).waitFor();
+  assert.doesNotMatch(await shortJobs(page).innerText(), /never been complete/);
+
+  // The groups are below their count from the beginning of the new history, as after a start with stored data.
+  const state = await (await fetch(`${server.address}/_emulator/state`)).text();
+  await server.send("POST", "/_emulator/reset", { Seed: "empty" });
+  await fetch(`${server.address}/_emulator/state`, { method: "PUT", body: state });
+  await advance("1h");
+  await visit(page, server, "history");
+  await page.getByRole("link", { name: "3 jobs below count" }).waitFor();
+  await shortJobs(page).getByText("The group webapp has never been complete in this history.").waitFor();
+  const rows = await shortJobs(page).getByRole("row").allInnerTexts();
+  assert.deepEqual(rows.map(row => row.split(" ")[0]), ["example", "webapp", "prod/example"]);
+  for (const row of rows) assert.match(row, /no eligible node.*never been complete.*0 of \d/s);
+
+  for (const { ID } of await server.send("GET", "/v1/node/pool/prod-eng/nodes")) {
+    await server.send("PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "eligible" });
+  }
+  await advance("1m");
+  await shortJobs(page).waitFor({ state: "detached" });
+});
+
+for (const Type of ["service", "batch", "system"]) {
+  withPage(`History lists a ${Type} job that fits nowhere`, async (page, server) => {
+    const group = { Name: "g", Count: 1, Tasks: [{ Name: "t", Driver: "docker", Resources: { MemoryMB: 9_000_000 } }] };
+    await tab(page, "History");
+    await server.send("PUT", "/v1/jobs", { Job: { ID: "huge", Type, TaskGroups: [group] } });
+
+    await shortJobs(page).getByRole("row", { name: /^huge g .*memory.*The group g has never been complete/ }).waitFor();
+  });
+}
 
 withPage("a short outage is shown in red, before longer dips and those of a single allocation", async (page, server) => {
   const send = async (...request) => {
@@ -61,7 +102,7 @@ withPage("a short outage is shown in red, before longer dips and those of a sing
   await send("PUT", `/_emulator/node/${other.ID}/status`, { Status: "down" });
   await visit(page, server, "history");
 
-  const rows = main(page).getByRole("row");
+  const rows = worstTimes(page).getByRole("row");
   assert.equal(await rows.first().locator(".failed").innerText(), "as few as 0 of 6");
   assert.equal(await rows.filter({ hasText: "as few as 0 of 1" }).count(), 2);
   assert.equal(await rows.filter({ hasText: "as few as 5 of 6" }).count(), 3);

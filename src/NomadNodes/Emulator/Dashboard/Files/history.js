@@ -2,17 +2,18 @@
 // <nn-history>: the run as a timeline: when which node drained, which task groups fell short, and each change with its cause.
 import { onAddress } from "./address.js";
 import { json } from "./api.js";
-import { clusterTime, model, on } from "./feed.js";
+import { clusterTime, jobKey, model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { jobName } from "./jobs.js";
-import { dateText, durationText, listText, nanoseconds, plural } from "./text.js";
+import { jobName, runningOf } from "./jobs.js";
+import { compareNames, dateText, durationText, listText, nanoseconds, plural } from "./text.js";
 
 /** @typedef {{Method: string, Path: string}} Cause */
 /** @typedef {{Change: string, EndedBy?: string, Request: Cause | null}} Effect */
 /** @typedef {Effect & {Index: number, Time: string, Kind: string, ID: string, Name: string}} Change */
 /** @typedef {{Causes: Change[], Scaling: {From: number, To: number} | null, Unplaced: string | null}} Reasons */
 /** @typedef {Reasons & {Start: string, Duration: string, Lowest: number, Count: number}} Shortage */
-/** @typedef {{Namespace: string, JobID: string, TaskGroup: string, Count: number, Running: number, Shortages: Shortage[]}} Group */
+/** @typedef {{Namespace: string, JobID: string, TaskGroup: string}} GroupName */
+/** @typedef {GroupName & {Count: number, Running: number, Lowest: number | null, Shortages: Shortage[]}} Group */
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
 
@@ -76,7 +77,7 @@ customElements.define("nn-history", class extends HTMLElement {
     render(this, html`
       <div class="toolbar"><h2>Since ${dateText(new Date(run.Since))} UTC</h2>
         <span class="hint">${peak}</span></div>
-      ${drainChart(spansOf(run))}${shortages(run.Groups)}
+      ${drainChart(spansOf(run))}${shortJobs(run.Groups)}${shortages(run.Groups)}
       <section class="card" data-key="changes"><h2>Changes of nodes and pools</h2>
         ${entries.length === 0 && html`<p class="hint">None yet.</p>`}
         <ol class="timeline">${entries.slice(0, this.#entries).map(entry)}</ol>
@@ -176,6 +177,30 @@ function drainChart(all) {
         dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
 }
 
+/**
+ * The jobs that the header counts. The history measures a group only after it has been complete, so its times can lack them.
+ * @param {Group[]} groups @returns {unknown}
+ */
+function shortJobs(groups) {
+  const jobs = [...model.jobs.values()].filter(job => job.Missing > 0).sort((a, b) => compareNames(jobKey(a), jobKey(b)));
+  const groupsByJob = Map.groupBy(groups, ({ Namespace, JobID }) => jobKey({ Namespace, ID: JobID }));
+  return jobs.length > 0 && html`<section class="card" data-key="short" aria-label="Below count at present">
+    <h2>Jobs below their count <small>at present</small></h2>
+    <table>${jobs.slice(0, mostRows).map(job => shortJob(job, groupsByJob.get(jobKey(job)) ?? []))}</table>
+    ${jobs.length > mostRows && html`<p class="hint">${plural(jobs.length - mostRows, "more job")} not shown.</p>`}</section>`;
+}
+
+/** @param {import("./feed.js").Job} job @param {Group[]} groups Those of the job. @returns {unknown} */
+function shortJob(job, groups) {
+  // The history's count of a batch or system job does not include the allocations that wait for a node.
+  const short = groups.filter(group => group.Running < group.Count || (job.Type !== "service" && group.Lowest === null));
+  const neverComplete = short.filter(group => group.Lowest === null);
+  return html`<tr><td class="wide">${jobName(job)} <small>${listText(short.map(group => group.TaskGroup))}</small>
+      ${job.WaitsFor.map(reason => html`<div class="hint">${reason}</div>`)}
+      ${neverComplete.map(group => html`<div>The group ${group.TaskGroup} has never been complete in this history.</div>`)}</td>
+    <td><span class="measure">${runningOf(job)}</span></td></tr>`;
+}
+
 /** @param {Reasons} shortage @returns {string[]} */
 function causesOf({ Causes, Scaling }) {
   const changes = Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`);
@@ -190,7 +215,8 @@ function shortages(groups) {
   /** A group of one allocation is briefly down in every drain, so that is not severe. @param {Shortage} one */
   const isSevere = one => Number(one.Unplaced !== null || (one.Lowest === 0 && one.Count > 1));
   const rows = groups.flatMap(group => group.Shortages.map(one => ({ ...group, ...one, seconds: (nanoseconds(one.Duration) ?? 0) / 1e9 })));
-  return rows.length > 0 && html`<section class="card" data-key="groups"><h2>Task groups below their count <small>the worst times of each</small></h2>
+  return rows.length > 0 && html`<section class="card" data-key="groups" aria-label="Worst times">
+    <h2>Task groups below their count <small>the worst times of each</small></h2>
     <table>${rows.sort((a, b) => isSevere(b) - isSevere(a) || b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
       <td class="wide">${jobName({ Namespace: row.Namespace, ID: row.JobID })} <small>${row.TaskGroup}, from ${dateText(new Date(row.Start))}</small>
         <div class="hint">${listText(causesOf(row), mostNames)}</div>
