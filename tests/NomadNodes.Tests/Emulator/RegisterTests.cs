@@ -100,7 +100,9 @@ public sealed class RegisterTests : ServerTest
 
         Assert.Equal("gpu", first.GetProperty("NodeClass").GetString());
         Assert.True(first.GetProperty("NodeResources").GetProperty("Memory").GetProperty("MemoryMB").GetInt32() > 0);
-        Assert.Equal(["docker", "exec", "raw_exec"], first.GetProperty("Drivers").EnumerateObject().Select(driver => driver.Name).Order());
+        Assert.Equal(
+            ["docker", "exec", "java", "qemu", "raw_exec"],
+            first.GetProperty("Drivers").EnumerateObject().Select(driver => driver.Name).Order());
         Assert.Equal(first.GetProperty("NodeResources").GetRawText(), second.GetProperty("NodeResources").GetRawText());
     }
 
