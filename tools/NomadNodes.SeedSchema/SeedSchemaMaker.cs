@@ -153,7 +153,10 @@ internal sealed class SeedSchemaMaker
 
     private (string, JsonObject) Evaluate() => (
         nameof(Evaluate),
-        Described(Stored(typeof(bool)), "Whether the scheduler evaluates this job of a seed. The default is true unless it has Allocs."));
+        Described(
+            Stored(typeof(bool)),
+            "Whether the scheduler evaluates this job of a seed. "
+            + "The default is true for a job without Allocs, and for a service whose saved allocations await a replacement."));
 
     /// <summary>A type as a registration sends it: what its form reads, with the kinds of the properties that hold it.</summary>
     private JsonObject Sent(Type type)

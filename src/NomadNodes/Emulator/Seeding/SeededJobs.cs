@@ -9,7 +9,7 @@ namespace NomadNodes.Emulator.Seeding;
 
 /// <summary>
 /// Stores the jobs and allocations of a seed. Jobs with allocations look as if they had been scheduled long ago, and the scheduler
-/// evaluates all others. A job's <see cref="SeedJobs.Evaluate"/> takes precedence.
+/// evaluates all others, and <see cref="WaitingServices"/>. A job's <see cref="SeedJobs.Evaluate"/> takes precedence.
 /// </summary>
 internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Func<Guid> newId)
 {
@@ -17,12 +17,10 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
     {
         var jobs = seed.Jobs ?? [];
         var byKey = jobs.ToDictionary(KeyOf);
-        List<RequestedAllocation> requests = [];
-        foreach (var alloc in seed.Allocs ?? [])
-        {
-            var request = new RequestedAllocation(alloc, byKey[new RequestedAllocation(alloc).Key]);
-            requests.Add(EvaluateOf(request.Key) is true ? request with { Given = AtPresentTime(request) } : request);
-        }
+        var given = (seed.Allocs ?? []).Select(alloc => new RequestedAllocation(alloc, byKey[new RequestedAllocation(alloc).Key])).ToList();
+        var waiting = WaitingServices.Find(given);
+        var evaluated = byKey.Keys.Where(job => EvaluateOf(job) ?? waiting.Contains(job)).ToHashSet();
+        var requests = given.ConvertAll(one => evaluated.Contains(one.Key) ? one with { Given = AtPresentTime(one) } : one);
 
         // The summary of a parent counts its children, so it must exist first. A child can be a parent too.
         var parents = jobs.Select(job => new JobKey(job.Namespace, job.ParentID)).ToHashSet();
@@ -43,7 +41,7 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
             {
                 PutWithoutAllocations(job);
             }
-            else if (EvaluateOf(KeyOf(job)) is true && !job.IsLaunchedLater)
+            else if (evaluated.Contains(KeyOf(job)) && !job.IsLaunchedLater)
             {
                 var eval = NewEvaluation.Of(newId().ToString(), stored, EvalTrigger.JobRegister, write.NextIndex(), write.Now);
                 NewEvaluation.Store(write, eval, EventType.EvaluationUpdated);
