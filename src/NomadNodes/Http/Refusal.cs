@@ -5,7 +5,7 @@ namespace NomadNodes.Http;
 internal sealed record Refusal(string Text)
 {
     public static Refusal Target { get; } = new(
-        "A request got an empty 400, because its URL has a character that is not ASCII, has %00 in the path, or is malformed. "
+        "A request got an empty 400, because its URL has a # or a character that is not ASCII, has %00 in the path, or is malformed. "
         + "Percent-encode the URL, for example with curl -G --data-urlencode.");
 
     public static Refusal MissingLength { get; } = new(
@@ -20,7 +20,8 @@ internal sealed record Refusal(string Text)
 
     public static Refusal Host { get; } = new(
         "A request got an empty 400, because its Host header is not valid. "
-        + "Send a name or an address without a zone, and a colon only before a port.");
+        + "Send a name or an address, such as localhost:4646 or [::1]:4646. "
+        + "An empty host as in :4646, the address [::], a zone, an empty port and IPv6 without brackets are rejected.");
 
     public static Refusal PlainHttp { get; } = new(
         "A connection was closed, because its client sent plain HTTP to a port with TLS. Begin the address with https://.");

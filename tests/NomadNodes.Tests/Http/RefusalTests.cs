@@ -17,12 +17,16 @@ public sealed class RefusalTests(TestPki pki) : IClassFixture<TestPki>
     [InlineData("GET /v1/nodes?filter=M\u00c3\u00bcnchen" + Version, "Percent-encode the URL")]
     [InlineData("GET /v1/node/M\u00c3\u00bcnchen" + Version, "Percent-encode the URL")]
     [InlineData("GET /v1/node/a%00" + Version, "has %00 in the path")]
+    [InlineData("GET /v1/node/pools?filter=Description==%22rack+#4%22" + Version, "has a #")]
     [InlineData("POST /_emulator/reset HTTP/1.0\r\n", "proxy_http_version 1.1")]
     [InlineData("PUT /v1/system/gc HTTP/1.0\r\n", "proxy_http_version 1.1")]
     [InlineData("GET /v1/nodes" + Version + "X-Folded: a\r\n b\r\n", "Send each header on one line.")]
     [InlineData("PUT /v1/system/gc" + Version + "Content-Length: 0\r\nContent-Length: 0\r\n", "Send this header once.")]
     [InlineData("GET /v1/nodes HTTP/1.1\r\nHost: localhost:\r\n", "its Host header is not valid")]
     [InlineData("GET /v1/nodes HTTP/1.1\r\nHost: [::1%25lo]\r\n", "its Host header is not valid")]
+    [InlineData("GET /v1/nodes HTTP/1.1\r\nHost: [::]:4646\r\n", "the address [::]")]
+    [InlineData("GET /v1/nodes HTTP/1.1\r\nHost: :4646\r\n", "An empty host as in :4646")]
+    [InlineData("GET /v1/nodes HTTP/1.1\r\nHost: ::1\r\n", "IPv6 without brackets")]
     public async Task Request_IsExplainedOnce_ForAllPorts(string head, string remedy)
     {
         await using var server = await StartAsync(new TlsSettings());
