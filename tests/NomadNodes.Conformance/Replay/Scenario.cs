@@ -108,15 +108,8 @@ internal sealed class Scenario
 
         var response = await sending;
         _responses.Keep(step.Label, response);
-        if (!IsRejectedByKestrel(step, response))
-        {
-            Meet(step, response);
-        }
+        Meet(step, response);
     }
-
-    // A target with a number sign does not reach the application.
-    private static bool IsRejectedByKestrel(Step step, ResponseData response) =>
-        step.Path.Contains('#', StringComparison.Ordinal) && response is { Status: 400, Body: "" };
 
     private Task PauseAsync(TimeSpan pause) => pause > LongestRealPause ? _driver.AdvanceAsync(pause) : _time.PassAsync(pause, _stop);
 
