@@ -52,7 +52,8 @@ internal static class PurgedAgents
 
     /// <summary>
     /// Registers the node of an agent that has noticed its purge. Returns the index, or null if there is no such agent. Nomad: it is a
-    /// new node without a drain and is ready at once, but has the eligibility that the agent last heard of.
+    /// new node without a drain and is ready at once, but has the eligibility that the agent last heard of. A simulated agent always knows
+    /// the latest one.
     /// </summary>
     public static ulong? Rejoin(WriteTransaction write, UuidKey id, NodeAgentStates states, NodeEvaluations evaluations)
     {
