@@ -8,7 +8,8 @@ import tempfile
 from xml.etree import ElementTree
 
 PROJECT = pathlib.Path(__file__).resolve().parents[2] / "tests" / "NomadNodes.Conformance"
-ASSEMBLY = PROJECT / "bin" / "Release" / "net11.0" / "NomadNodes.Conformance.dll"
+# dotnet test reads this as a pattern below the working directory, so an absolute path matches nothing.
+ASSEMBLY = "bin/Release/net11.0/NomadNodes.Conformance.dll"
 # In the name of a test, xUnit cuts an argument after so many characters.
 LONGEST_ID = 50
 
@@ -31,7 +32,7 @@ def find_differences(recording: pathlib.Path, on_linux: bool, url: str = "") -> 
         report = pathlib.Path(folder, "results.trx")
         reporting = ["--report-xunit-trx", "--report-xunit-trx-filename", report.name]
         run = subprocess.run(
-            ["dotnet", "test", str(ASSEMBLY), "--filter", selection, "--results-directory", folder, *reporting],
+            ["dotnet", "test", ASSEMBLY, "--filter", selection, "--results-directory", folder, *reporting],
             cwd=PROJECT,
             env={**os.environ, "CONFORMANCE_URL": url},
             capture_output=True,
