@@ -164,20 +164,12 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
 
     private void Unblock(Snapshot snapshot)
     {
-        List<Node> nodes = [];
-        List<Node> newOffers = [];
+        List<NodeOffer> offers = [];
         foreach (var id in _changedNodes)
         {
-            var node = snapshot.Nodes.Find(id)?.Record;
-            var news = _readyNodes.Check(id, node);
-            if (news is not NodeNews.None)
+            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record, snapshot.Index) is { } offer)
             {
-                nodes.Add(node!);
-            }
-
-            if (news is NodeNews.Offer)
-            {
-                newOffers.Add(node!);
+                offers.Add(offer);
             }
         }
 
@@ -186,17 +178,17 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
         {
             if (snapshot.Nodes.Find(id)?.Record is { } node)
             {
-                nodes.Add(node);
+                offers.Add(NodeOffer.Familiar(node));
             }
         }
 
         _freedNodes.Clear();
-        if (nodes.Count == 0)
+        if (offers.Count == 0)
         {
             return;
         }
 
-        foreach (var (id, eval) in _blocked.For(nodes, newOffers, snapshot))
+        foreach (var (id, eval) in _blocked.For(offers, snapshot))
         {
             SetReady(id, eval);
         }
