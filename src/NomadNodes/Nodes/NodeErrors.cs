@@ -53,7 +53,7 @@ internal static class NodeAgentErrors
         new(409, $"The node {node.ID} has already joined. Leave out JoinAfter and ReadyAfter, or use PUT /_emulator/node/:id/reboot.");
 
     public static ApiError UnknownDriver(Node node, string name) => new(400, node.Drivers is { Count: > 0 } drivers
-        ? $"Name: the node has no driver '{name}'. Use one of {string.Join(", ", drivers.Keys.Order(StringComparer.Ordinal))}."
+        ? $"Name: the node's Drivers lack '{name}'. Use one of {string.Join(", ", drivers.Keys.Order(StringComparer.Ordinal))}."
         : "Name: the node has no drivers. Register it with \"Fill\": true, or with Drivers.");
 
     public static ApiError MayNotUpdateAllocs(string nodeId, string status) =>

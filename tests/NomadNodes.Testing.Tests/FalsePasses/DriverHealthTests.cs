@@ -12,6 +12,7 @@ public sealed class DriverHealthTests
         BlamesUndetectedDrivers,
         ReadsOnlyTheStatus,
         NeverUndoes,
+        SkipsUndetectedDocker,
     }
 
     [Theory]
@@ -19,6 +20,7 @@ public sealed class DriverHealthTests
     [InlineData(Controller.BlamesUndetectedDrivers, false, false)]
     [InlineData(Controller.ReadsOnlyTheStatus, true, false)]
     [InlineData(Controller.NeverUndoes, true, false)]
+    [InlineData(Controller.SkipsUndetectedDocker, true, false)]
     public async Task OnlyTheCorrectService_PassesBothTests(Controller controller, bool passesFirstTest, bool passesWithAFailure)
     {
         await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
@@ -27,11 +29,14 @@ public sealed class DriverHealthTests
         var atFirst = await RunServiceAsync(nomad, controller);
         await nomad.Nodes.SetDriverAsync(nodes[0].ID, "docker", healthy: false);
         var afterFailure = await RunServiceAsync(nomad, controller);
+        await nomad.Nodes.RebootAsync(nodes[0].ID, byService: false);
+        var afterReboot = await RunServiceAsync(nomad, controller);
         await nomad.Nodes.SetDriverAsync(nodes[0].ID, "docker", healthy: true);
         var afterRecovery = await RunServiceAsync(nomad, controller);
 
+        string[] sick = [nodes[0].ID];
         Assert.Equal(passesFirstTest, atFirst is []);
-        Assert.Equal(passesWithAFailure, afterFailure.SequenceEqual([nodes[0].ID]) && afterRecovery is []);
+        Assert.Equal(passesWithAFailure, afterFailure.SequenceEqual(sick) && afterReboot.SequenceEqual(sick) && afterRecovery is []);
         await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
@@ -58,7 +63,8 @@ public sealed class DriverHealthTests
         {
             Controller.BlamesUndetectedDrivers => unhealthy.Any(),
             Controller.ReadsOnlyTheStatus => (string?)node["Status"] != "ready",
-            _ => unhealthy.Any(driver => (bool)driver["Detected"]!),
+            Controller.SkipsUndetectedDocker => unhealthy.Any(driver => (bool)driver["Detected"]!),
+            _ => !(bool)node["Drivers"]!["docker"]!["Healthy"]!,
         };
     }
 }

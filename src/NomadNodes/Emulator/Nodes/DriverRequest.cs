@@ -22,7 +22,7 @@ internal sealed class DriverRequest : IControlRequest<DriverRequest>
 
     public DriverHealth ToHealth()
     {
-        var (name, detected, healthy) = (Name!, Detected ?? true, Healthy!.Value);
+        var (name, detected, healthy) = (Name!, Detected ?? true, Healthy ?? false);
         return new(name, detected, healthy, HealthDescription ?? DriverHealth.UsualDescription(name, detected, healthy));
     }
 
@@ -31,7 +31,10 @@ internal sealed class DriverRequest : IControlRequest<DriverRequest>
         public Validator()
         {
             RuleFor(request => request.Name).NotEmpty().WithMessage("Name: is missing. Name a driver of the node, such as docker.");
-            RuleFor(request => request.Healthy).NotNull().WithMessage("Healthy: is missing. Use true or false.");
+            RuleFor(request => request.Healthy)
+                .NotNull()
+                .Unless(request => request.Detected is false)
+                .WithMessage("Healthy: is missing. Use true or false.");
             RuleFor(request => request.Detected)
                 .NotEqual(false)
                 .When(request => request.Healthy is true)

@@ -68,7 +68,7 @@ internal static class NodeControlDocs
         "The agent [reports the driver](add-and-fail-nodes.md#break-a-driver) as a real one does. `Index` is 0 if nothing has changed. "
             + "The call returns 400 if the node does not list the driver, and 409 if its machine is off or its heartbeats are stopped.",
         new BodyDoc(
-            "Name and Healthy are required.",
+            "Name is required, and so is Healthy, unless Detected is false.",
             new Example(
                 """{"Name": "docker", "Healthy": false, "Detected": true, "HealthDescription": "Failed to connect to docker daemon"}""",
                 typeof(DriverRequest))),

@@ -35,6 +35,26 @@ internal sealed record DriverHealth(string Name, bool Detected, bool Healthy, st
         return node;
     }
 
+    /// <summary>
+    /// Returns the node as its agent registers it after a reboot. Nomad: an agent that starts does not detect a driver that fails, and has
+    /// none of its attributes.
+    /// </summary>
+    public static Node AfterReboot(Node before, Timestamp at)
+    {
+        var node = before;
+        foreach (var (name, info) in before.Drivers ?? CompactMap<DriverInfo>.Empty)
+        {
+            if (info is { Detected: true, Healthy: false })
+            {
+                var failed = Of(name, info) with { Detected = false };
+                node = failed.ApplyTo(node, at);
+                node = node with { Attributes = node.Attributes!.Where(pair => !failed.IsDetail(pair.Key)).ToDictionary() };
+            }
+        }
+
+        return node;
+    }
+
     /// <summary>Returns the node as its agent sends it with this health. The node must list the driver.</summary>
     public Node ApplyTo(Node node, Timestamp at)
     {
@@ -58,22 +78,27 @@ internal sealed record DriverHealth(string Name, bool Detected, bool Healthy, st
     private Dictionary<string, string> WithDetection(IReadOnlyDictionary<string, string>? ofNode)
     {
         var attributes = ofNode?.ToDictionary(StringComparer.Ordinal) ?? [];
-        if (Detected)
-        {
-            attributes[Attribute] = "1";
-        }
-        else
+        if (!Detected)
         {
             attributes.Remove(Attribute);
+            return attributes;
         }
 
+        foreach (var (key, value) in GeneratedDrivers.AttributesOf(Name))
+        {
+            attributes.TryAdd(key, value);
+        }
+
+        attributes[Attribute] = "1";
         return attributes;
     }
 
     // Nomad: the attribute with the driver's name is "1" in the node, and "true" in the driver.
     private Dictionary<string, string> OwnAttributes(IReadOnlyDictionary<string, string>? ofNode)
     {
-        var details = (ofNode ?? CompactMap<string>.Empty).Where(pair => pair.Key.StartsWith($"{Attribute}.", StringComparison.Ordinal));
+        var details = (ofNode ?? CompactMap<string>.Empty).Where(pair => IsDetail(pair.Key));
         return details.Prepend(new(Attribute, "true")).ToDictionary(StringComparer.Ordinal);
     }
+
+    private bool IsDetail(string attribute) => attribute.StartsWith($"{Attribute}.", StringComparison.Ordinal);
 }

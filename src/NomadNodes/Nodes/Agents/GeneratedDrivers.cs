@@ -10,15 +10,22 @@ internal static class GeneratedDrivers
 
     private static readonly DriverInfo Absent = new() { Attributes = CompactMap<string>.Empty, UpdateTime = UpdateTime };
 
-    /// <summary>Gets the drivers that the machine lacks. Nomad: an agent lists each driver that it has looked for.</summary>
-    public static CompactMap<DriverInfo> Undetected { get; } = CompactMap<DriverInfo>.Of(new() { ["java"] = Absent, ["qemu"] = Absent });
-
-    private static CompactMap<DriverInfo> All { get; } = CompactMap<DriverInfo>.Of(new(Undetected)
+    // Nomad: an agent lists each driver that it has looked for.
+    private static readonly CompactMap<DriverInfo> All = CompactMap<DriverInfo>.Of(new()
     {
         ["docker"] = Healthy(new() { ["driver.docker"] = "true", ["driver.docker.version"] = "28.2.2" }),
         ["exec"] = Healthy(new() { ["driver.exec"] = "true" }),
+        ["java"] = Absent,
+        ["qemu"] = Absent,
         ["raw_exec"] = Healthy(new() { ["driver.raw_exec"] = "true" }),
     });
+
+    /// <summary>Gets the drivers of a machine that has none of the usual ones.</summary>
+    public static Dictionary<string, DriverInfo> NoneDetected() => All.Keys.ToDictionary(name => name, _ => Absent);
+
+    /// <summary>Gets the attributes that a driver reports on such a machine.</summary>
+    public static IReadOnlyDictionary<string, string> AttributesOf(string name) =>
+        All.GetValueOrDefault(name)?.Attributes ?? CompactMap<string>.Empty;
 
     /// <summary>Gets the drivers for a node with these given attributes. A driver that an attribute gives it is not undetected.</summary>
     public static CompactMap<DriverInfo> For(IReadOnlyDictionary<string, string>? attributes)
@@ -28,7 +35,7 @@ internal static class GeneratedDrivers
             return All;
         }
 
-        var given = Undetected.Keys.Where(name => attributes.ContainsKey($"driver.{name}")).ToList();
+        var given = All.Keys.Where(name => !All[name].Detected && attributes.ContainsKey($"driver.{name}")).ToList();
         return given.Count == 0 ? All : CompactMap<DriverInfo>.Of(All.ExceptBy(given, driver => driver.Key).ToDictionary());
     }
 

@@ -20,7 +20,7 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
     {
         var agent = states.Of(id);
         var planned = (agent.Phase as AgentPhase.Off)?.Boot?.Node;
-        var node = planned ?? write.Nodes.Find(id) ?? agent.AbsentNode!;
+        var node = DriverHealth.AfterReboot(planned ?? write.Nodes.Find(id) ?? agent.AbsentNode!, write.Now);
         var layers = planned is null ? agent.MetadataOf(node) : ClientMetadata.Of(planned);
         if (meta is not null)
         {

@@ -14,7 +14,7 @@ public sealed class DriverCallTests : MachineTest
     [Theory]
     [InlineData(Broken, "docker", "Failed to connect to docker daemon")]
     [InlineData("""{"Name": "exec", "Healthy": false}""", "exec", "Unhealthy")]
-    [InlineData("""{"Name": "exec", "Healthy": false, "Detected": false}""", "exec", "")]
+    [InlineData("""{"Name": "exec", "Detected": false}""", "exec", "")]
     [InlineData("""{"Name": "qemu", "Healthy": true}""", "qemu", "Healthy")]
     [InlineData("""{"Name": "docker", "Healthy": false, "HealthDescription": "<b>hängt</b>"}""", "docker", "<b>hängt</b>")]
     public async Task Description_IsTheGivenOrTheUsualOne(string body, string name, string description)
@@ -54,20 +54,47 @@ public sealed class DriverCallTests : MachineTest
         Assert.Equal(nodeClass, (await Server.ReadNodeAsync()).GetProperty("ComputedClass").GetString());
     }
 
-    [Fact]
-    public async Task ServiceThatWaitsForTheDriver_IsPlaced_WhenItsJobIsEvaluated()
+    /// <summary>Nomad 1.11.3 also leaves the service blocked if the node was closed in between.</summary>
+    [Theory]
+    [InlineData("mend")]
+    [InlineData("ineligible mend eligible")]
+    [InlineData("mend ineligible eligible")]
+    public async Task ServiceThatWaitsForTheDriver_IsPlaced_OnlyWhenItsJobIsEvaluated(string steps)
     {
         await AddAsync();
         await ActAsync("driver", Broken);
         await ManualCluster.RunAsync(Server, "web", "service");
-        await ActAsync("driver", Mended);
-        await StatusAfterAsync("1m");
+        foreach (var step in steps.Split(' '))
+        {
+            await (step == "mend" ? ActAsync("driver", Mended) : SetEligibilityAsync(step));
+            await StatusAfterAsync("1m");
+        }
+
         Assert.Empty(await ManualCluster.RunningAsync(Server, "web"));
 
         await Server.SendOkAsync("PUT", "/v1/job/web/evaluate");
         await StatusAfterAsync("1m");
 
         Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
+    }
+
+    [Fact]
+    public async Task ServiceThatWaitsForTheDriver_IsPlaced_WhenAnotherNodeOfTheClassBecomesEligible()
+    {
+        const string Resources = """ "NodeResources": {"Cpu": {"CpuShares": 4000}, "Memory": {"MemoryMB": 8192}} """;
+        await AddAsync($",{Resources}");
+        await ManualCluster.AddNodeAsync(Server, TestServer.OtherId, $"{Resources},");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.OtherId}/driver", Broken);
+        await SetEligibilityAsync("ineligible");
+        await ManualCluster.RunAsync(Server, "web", "service");
+
+        await SetEligibilityAsync("eligible");
+        await StatusAfterAsync("1m");
+
+        Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
+        var classes = (await Task.WhenAll(Server.ReadNodeAsync(), Server.ReadNodeAsync(TestServer.OtherId)))
+            .Select(node => node.GetProperty("ComputedClass").GetString());
+        Assert.Single(classes.Distinct());
     }
 
     [Theory]
@@ -77,7 +104,7 @@ public sealed class DriverCallTests : MachineTest
         "Detected: a healthy driver is always detected. Leave out Detected, or set Healthy to false.")]
     [InlineData(
         """{"Name": "Docker", "Healthy": false}""",
-        "Name: the node has no driver 'Docker'. Use one of docker, exec, java, qemu, raw_exec.")]
+        "Name: the node's Drivers lack 'Docker'. Use one of docker, exec, java, qemu, raw_exec.")]
     public async Task WrongBody_IsRefused(string body, params string[] errors)
     {
         await AddAsync();
@@ -114,15 +141,21 @@ public sealed class DriverCallTests : MachineTest
     }
 
     [Fact]
-    public async Task Failure_OutlastsAReboot()
+    public async Task Reboot_MakesAFailedDriverUndetected_UntilItIsMended()
     {
         await AddAsync();
+        var attributes = (await Server.ReadNodeAsync()).GetProperty("Attributes");
         await ActAsync("driver", Broken);
 
         await ActAsync("reboot", Times);
 
         Assert.Equal("ready", await StatusAfterAsync("5m"));
-        Assert.False(await IsHealthyAsync());
+        var driver = await DriverAsync();
+        Assert.Equal((false, false), (driver.GetProperty("Detected").GetBoolean(), driver.GetProperty("Healthy").GetBoolean()));
+        Assert.Equal("Failed to connect to docker daemon", driver.GetProperty("HealthDescription").GetString());
+        Assert.DoesNotMatch("driver.docker", (await Server.ReadNodeAsync()).GetProperty("Attributes").GetRawText());
+        await ActAsync("driver", Mended);
+        Assert.True(JsonElement.DeepEquals(attributes, (await Server.ReadNodeAsync()).GetProperty("Attributes")));
     }
 
     [Fact]
@@ -203,6 +236,9 @@ public sealed class DriverCallTests : MachineTest
                 break;
         }
     }
+
+    private Task<JsonElement> SetEligibilityAsync(string eligibility) =>
+        Server.SendOkAsync("PUT", $"{Node}/eligibility", $$"""{"Eligibility": "{{eligibility}}"}""");
 
     private async Task<JsonElement> DriverAsync(string name = "docker") =>
         (await Server.ReadNodeAsync()).GetProperty("Drivers").GetProperty(name);

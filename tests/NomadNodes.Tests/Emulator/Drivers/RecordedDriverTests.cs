@@ -30,7 +30,7 @@ public sealed partial class RecordedDriverTests
 
         foreach (var step in recording["steps"]!.AsArray())
         {
-            var result = await ObserveAsync(server, () => ActAsync(server, step!));
+            var result = WithoutDetails((await ObserveAsync(server, () => ActAsync(server, step!)))!.ToString());
 
             Assert.True(JsonNode.DeepEquals(step!["result"], result), $"{step.GetPath()} is {step}, but the result is {result}");
         }
@@ -47,11 +47,11 @@ public sealed partial class RecordedDriverTests
         Assert.All(["java", "qemu"], name => Assert.True(JsonNode.DeepEquals(ReadRecording()["Drivers"]!["qemu"], drivers[name])));
     }
 
-    private static JsonNode ReadRecording()
-    {
-        var text = File.ReadAllText(Repository.PathOf("tests", "NomadNodes.Tests", "Emulator", "Drivers", "driver-health.json"));
-        return JsonNode.Parse(MachineDetails.Replace(text, ""), documentOptions: new() { AllowTrailingCommas = true })!;
-    }
+    private static JsonNode ReadRecording() =>
+        WithoutDetails(File.ReadAllText(Repository.PathOf("tests", "NomadNodes.Tests", "Emulator", "Drivers", "driver-health.json")));
+
+    private static JsonNode WithoutDetails(string indentedJson) =>
+        JsonNode.Parse(MachineDetails.Replace(indentedJson, ""), documentOptions: new() { AllowTrailingCommas = true })!;
 
     private static async Task ActAsync(TestServer server, JsonNode step)
     {

@@ -24,7 +24,8 @@ public sealed class UndetectedDriverTests
         foreach (var stub in stubs)
         {
             var node = await server.ReadNodeAsync(stub.GetProperty("ID").GetString()!);
-            Assert.Equal(["java", "qemu"], UndetectedOf(node));
+            var isClutter = node.GetProperty("Drivers").TryGetProperty("clutter", out _);
+            Assert.Equal(isClutter ? "docker exec java qemu raw_exec" : "java qemu", string.Join(' ', UndetectedOf(node)));
             Assert.DoesNotMatch("driver.(java|qemu)", node.GetProperty("Attributes").GetRawText());
         }
     }
