@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
@@ -6,6 +7,8 @@ namespace NomadNodes.Model;
 /// <remarks>An error has only the position, because the parser's message quotes content that can be secret.</remarks>
 internal static class JsonRoots
 {
+    private const int LargeText = 16 << 20;
+
     // A comment between two values is a token of its own, because a byte order mark can follow it.
     private static JsonReaderOptions Options => new() { CommentHandling = JsonCommentHandling.Allow, AllowTrailingCommas = true };
 
@@ -32,8 +35,7 @@ internal static class JsonRoots
                     }
 
                     reader.Skip();
-                    // The document is not disposed, because the pool of arrays would then keep an index as large as the text.
-                    roots.Add(JsonDocument.Parse(text.Slice(start, (int)reader.BytesConsumed), CheckedJson.Tolerant).RootElement);
+                    roots.Add(ParseRoot(text.Slice(start, (int)reader.BytesConsumed)));
                 }
 
                 start += (int)reader.BytesConsumed;
@@ -87,5 +89,20 @@ internal static class JsonRoots
 
         var indent = line == 0 ? before.Length - (before.LastIndexOf((byte)'\n') + 1) : 0;
         return $"is not valid JSON (line {before.Count((byte)'\n') + line + 1}, byte {indent + at + 1}).";
+    }
+
+    // The parser's index is as large as the text, and the shared pool of arrays would keep it. So the document is not disposed.
+    private static JsonElement ParseRoot(ReadOnlyMemory<byte> text)
+    {
+        var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
+        var root = JsonDocument.Parse(text, CheckedJson.Tolerant).RootElement;
+        var hasIndexGrown = GC.GetAllocatedBytesForCurrentThread() - allocatedBefore >= 2L * text.Length;
+        if (hasIndexGrown && text.Length >= LargeText)
+        {
+            // The first array of the index is back in the pool. Taking it out lets the records use its memory.
+            _ = ArrayPool<byte>.Shared.Rent(text.Length);
+        }
+
+        return root;
     }
 }
