@@ -62,19 +62,17 @@ internal sealed class BlockedEvaluations
     /// Gets the evaluations for which one of the nodes may have free resources. Nomad: classes that are known to be ineligible are skipped,
     /// unless the constraints of the job refer to unique values.
     /// </summary>
-    /// <remarks><paramref name="offers"/>: the nodes that have become usable, have changed, or have more free resources.</remarks>
-    public IEnumerable<(UuidKey Id, Evaluation Eval)> For(List<NodeOffer> offers, Snapshot state) => _blocked
-        .Where(one => offers.Exists(offer => MaySuit(one.Value, offer.Node.ComputedClass)) || HasFeasibleNode(one.Value, offers, state))
+    /// <remarks><paramref name="nodes"/>: the nodes that have become usable, have changed, or have more free resources.</remarks>
+    public IEnumerable<(UuidKey Id, Evaluation Eval)> For(List<Node> nodes, Snapshot state) => _blocked
+        .Where(one => nodes.Exists(node => MaySuit(one.Value, node.ComputedClass)) || HasFeasibleNode(one.Value, nodes, state))
         .Select(one => (one.Key, one.Value));
 
     private static bool MaySuit(Evaluation eval, string computedClass) =>
         eval.EscapedComputedClass || eval.ClassEligibility?.GetValueOrDefault(computedClass, true) != false;
 
-    // A node can have a driver, a device or a network that all other nodes of its class have lacked. Nomad: if the attempt has judged the
-    // node itself, the recovery of its driver wakes nothing.
-    private static bool HasFeasibleNode(Evaluation eval, List<NodeOffer> offers, Snapshot state)
+    // A node can have a driver, a device or a network that all other nodes of its class have lacked.
+    private static bool HasFeasibleNode(Evaluation eval, List<Node> nodes, Snapshot state)
     {
-        var nodes = offers.Where(offer => offer.JudgedUntil < eval.SnapshotIndex).Select(offer => offer.Node).ToList();
         if (state.Jobs.Find(JobOf(eval))?.Record is not { TaskGroups: { } groups } job)
         {
             return false;

@@ -164,12 +164,12 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
 
     private void Unblock(Snapshot snapshot)
     {
-        List<NodeOffer> offers = [];
+        List<Node> nodes = [];
         foreach (var id in _changedNodes)
         {
-            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record, snapshot.Index) is { } offer)
+            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record) is { } node)
             {
-                offers.Add(offer);
+                nodes.Add(node);
             }
         }
 
@@ -178,17 +178,17 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
         {
             if (snapshot.Nodes.Find(id)?.Record is { } node)
             {
-                offers.Add(NodeOffer.Familiar(node));
+                nodes.Add(node);
             }
         }
 
         _freedNodes.Clear();
-        if (offers.Count == 0)
+        if (nodes.Count == 0)
         {
             return;
         }
 
-        foreach (var (id, eval) in _blocked.For(offers, snapshot))
+        foreach (var (id, eval) in _blocked.For(nodes, snapshot))
         {
             SetReady(id, eval);
         }

@@ -94,9 +94,8 @@ function entriesOf(changes) {
   const entries = [];
   for (const change of changes) {
     const last = entries.at(-1);
-    if (!last || keyOf(last[0]) !== keyOf(change)) entries.push([change]);
-    // One call can write a node twice, as the report on a driver does.
-    else if (last.at(-1)?.ID !== change.ID) last.push(change);
+    if (last && keyOf(last[0]) === keyOf(change)) last.push(change);
+    else entries.push([change]);
   }
   return entries;
 }
