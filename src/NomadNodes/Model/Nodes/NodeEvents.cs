@@ -5,6 +5,8 @@ internal static class NodeEvents
 {
     private const string Cluster = "Cluster";
     private const string Drain = "Drain";
+    private const string Driver = "Driver";
+    private const string DriverDetail = "driver";
     private const string CompleteMessage = "Node drain complete";
     private const string MarkedAsPrefix = "Node marked as ";
     private const string MissedMessage = "Node heartbeat missed";
@@ -28,6 +30,12 @@ internal static class NodeEvents
 
     internal static NodeEvent MarkedAs(string eligibility, Timestamp at, ulong index)
         => New($"{MarkedAsPrefix}{eligibility} for scheduling", Cluster, at, index);
+
+    /// <summary>Creates an agent's report on a driver. The write gives it its index and time.</summary>
+    internal static NodeEvent OfDriver(string name, string description) =>
+        new() { Message = description, Subsystem = Driver, Details = new Dictionary<string, string> { [DriverDetail] = name } };
+
+    internal static bool IsOfDriver(NodeEvent one) => one.Subsystem == Driver && one.Details?.ContainsKey(DriverDetail) is true;
 
     internal static NodeEvent DrainSet(Timestamp at, ulong index) => New("Node drain strategy set", Drain, at, index);
 

@@ -36,8 +36,8 @@ internal sealed record DriverHealth(string Name, bool Detected, bool Healthy, st
     }
 
     /// <summary>
-    /// Returns the node as its agent registers it after a reboot. Nomad: an agent that starts does not detect a driver that fails, and has
-    /// none of its attributes.
+    /// Returns the node as its agent registers it after a reboot. Nomad: an agent that starts does not detect a driver that fails. Unlike
+    /// there, attributes such as the driver's version stay, because its recovery has no other source for them.
     /// </summary>
     public static Node AfterReboot(Node before, Timestamp at)
     {
@@ -46,9 +46,8 @@ internal sealed record DriverHealth(string Name, bool Detected, bool Healthy, st
         {
             if (info is { Detected: true, Healthy: false })
             {
-                var failed = Of(name, info) with { Detected = false };
-                node = failed.ApplyTo(node, at);
-                node = node with { Attributes = node.Attributes!.Where(pair => !failed.IsDetail(pair.Key)).ToDictionary() };
+                var undetected = Of(name, info) with { Detected = false };
+                node = undetected.ApplyTo(node, at);
             }
         }
 
@@ -71,34 +70,26 @@ internal sealed record DriverHealth(string Name, bool Detected, bool Healthy, st
         return node with { Attributes = attributes, Drivers = drivers };
     }
 
-    public NodeEvent ToEvent() =>
-        new() { Message = Description, Subsystem = "Driver", Details = new Dictionary<string, string> { ["driver"] = Name } };
-
     // Nomad: a node keeps the other attributes of a driver that has gone, such as its version.
     private Dictionary<string, string> WithDetection(IReadOnlyDictionary<string, string>? ofNode)
     {
         var attributes = ofNode?.ToDictionary(StringComparer.Ordinal) ?? [];
-        if (!Detected)
+        if (Detected)
+        {
+            attributes[Attribute] = "1";
+        }
+        else
         {
             attributes.Remove(Attribute);
-            return attributes;
         }
 
-        foreach (var (key, value) in GeneratedDrivers.AttributesOf(Name))
-        {
-            attributes.TryAdd(key, value);
-        }
-
-        attributes[Attribute] = "1";
         return attributes;
     }
 
     // Nomad: the attribute with the driver's name is "1" in the node, and "true" in the driver.
     private Dictionary<string, string> OwnAttributes(IReadOnlyDictionary<string, string>? ofNode)
     {
-        var details = (ofNode ?? CompactMap<string>.Empty).Where(pair => IsDetail(pair.Key));
+        var details = (ofNode ?? CompactMap<string>.Empty).Where(pair => pair.Key.StartsWith($"{Attribute}.", StringComparison.Ordinal));
         return details.Prepend(new(Attribute, "true")).ToDictionary(StringComparer.Ordinal);
     }
-
-    private bool IsDetail(string attribute) => attribute.StartsWith($"{Attribute}.", StringComparison.Ordinal);
 }

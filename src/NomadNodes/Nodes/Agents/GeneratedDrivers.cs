@@ -23,10 +23,6 @@ internal static class GeneratedDrivers
     /// <summary>Gets the drivers of a machine that has none of the usual ones.</summary>
     public static Dictionary<string, DriverInfo> NoneDetected() => All.Keys.ToDictionary(name => name, _ => Absent);
 
-    /// <summary>Gets the attributes that a driver reports on such a machine.</summary>
-    public static IReadOnlyDictionary<string, string> AttributesOf(string name) =>
-        All.GetValueOrDefault(name)?.Attributes ?? CompactMap<string>.Empty;
-
     /// <summary>Gets the drivers for a node with these given attributes. A driver that an attribute gives it is not undetected.</summary>
     public static CompactMap<DriverInfo> For(IReadOnlyDictionary<string, string>? attributes)
     {

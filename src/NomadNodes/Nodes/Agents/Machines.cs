@@ -20,7 +20,7 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
     {
         var agent = states.Of(id);
         var planned = (agent.Phase as AgentPhase.Off)?.Boot?.Node;
-        var node = DriverHealth.AfterReboot(planned ?? write.Nodes.Find(id) ?? agent.AbsentNode!, write.Now);
+        var node = planned ?? write.Nodes.Find(id) ?? agent.AbsentNode!;
         var layers = planned is null ? agent.MetadataOf(node) : ClientMetadata.Of(planned);
         if (meta is not null)
         {
@@ -48,7 +48,7 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
     public void Reboot(WriteTransaction write, Node sent, BootTimes times, bool? byService = null)
     {
         var id = UuidKey.Of(sent.ID);
-        var joining = times.Joining(sent);
+        var joining = times.Joining(DriverHealth.AfterReboot(sent, write.Now));
         if (write.Nodes.Find(id) is { } known)
         {
             states.TurnOff(known, byService, (joining, times));

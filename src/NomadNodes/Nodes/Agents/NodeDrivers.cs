@@ -42,7 +42,7 @@ internal sealed class NodeDrivers(StateStore store, NodeAgentStates states, Node
         // Nomad: an empty description causes no event.
         if (health.Description.Length > 0)
         {
-            NodeChange.AddEvents(write, node, [health.ToEvent()]);
+            NodeChange.AddEvents(write, node, [NodeEvents.OfDriver(health.Name, health.Description)]);
         }
 
         NodeChange.Send(write, node, health.ApplyTo(write.Nodes.Find(id)!, write.Now), evaluations);

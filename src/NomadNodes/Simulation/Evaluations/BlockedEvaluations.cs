@@ -79,8 +79,13 @@ internal sealed class BlockedEvaluations
         }
 
         var feasibility = new JobFeasibility(job);
-        return groups.Select(feasibility.Group).Any(group => nodes.Exists(node => group.Infeasible(node) is null));
+        return groups.Select(feasibility.Group)
+            .Any(group => nodes.Exists(node => group.Infeasible(node) is null && !HasReportedDriverSince(node, eval.SnapshotIndex)));
     }
+
+    // Nomad: the recovery of a driver leaves the node in its class, which the evaluation knows to be ineligible.
+    private static bool HasReportedDriverSince(Node node, ulong index) =>
+        node.Events?.Any(one => one.CreateIndex > index && NodeEvents.IsOfDriver(one)) is true;
 
     private static bool IsNewer(Evaluation one, Evaluation other) =>
         one.CreateIndex != other.CreateIndex ? one.CreateIndex > other.CreateIndex : string.CompareOrdinal(one.ID, other.ID) > 0;

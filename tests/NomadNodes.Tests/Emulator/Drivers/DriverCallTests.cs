@@ -59,6 +59,7 @@ public sealed class DriverCallTests : MachineTest
     [InlineData("mend")]
     [InlineData("ineligible mend eligible")]
     [InlineData("mend ineligible eligible")]
+    [InlineData("ineligible mend restore eligible")]
     public async Task ServiceThatWaitsForTheDriver_IsPlaced_OnlyWhenItsJobIsEvaluated(string steps)
     {
         await AddAsync();
@@ -66,7 +67,12 @@ public sealed class DriverCallTests : MachineTest
         await ManualCluster.RunAsync(Server, "web", "service");
         foreach (var step in steps.Split(' '))
         {
-            await (step == "mend" ? ActAsync("driver", Mended) : SetEligibilityAsync(step));
+            await (step switch
+            {
+                "mend" => ActAsync("driver", Mended),
+                "restore" => SaveAndRestoreAsync(),
+                _ => SetEligibilityAsync(step),
+            });
             await StatusAfterAsync("1m");
         }
 
@@ -95,6 +101,22 @@ public sealed class DriverCallTests : MachineTest
         var classes = (await Task.WhenAll(Server.ReadNodeAsync(), Server.ReadNodeAsync(TestServer.OtherId)))
             .Select(node => node.GetProperty("ComputedClass").GetString());
         Assert.Single(classes.Distinct());
+    }
+
+    [Fact]
+    public async Task ServiceThatWaitsForADriver_IsPlaced_WhenAnAgentRestartsWithIt()
+    {
+        const string Machine = """
+            , "Status": "ready", "Datacenter": "dc1",
+            "NodeResources": {"Cpu": {"CpuShares": 4000}, "Memory": {"MemoryMB": 8192}, "Disk": {"DiskMB": 9000}}
+            """;
+        await Server.RegisterAsync(more: Machine + """, "Drivers": {"exec": {"Detected": true, "Healthy": true}}""");
+        await ManualCluster.RunAsync(Server, "web", "service");
+
+        await Server.RegisterAsync(more: Machine + """, "Drivers": {"docker": {"Detected": true, "Healthy": true}}""");
+        await StatusAfterAsync("1m");
+
+        Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
     }
 
     [Theory]
@@ -143,7 +165,7 @@ public sealed class DriverCallTests : MachineTest
     [Fact]
     public async Task Reboot_MakesAFailedDriverUndetected_UntilItIsMended()
     {
-        await AddAsync();
+        await AddAsync(""", "ExtraAttributes": {"driver.docker.version": "24.0.7", "driver.docker.privileged.enabled": "true"}""");
         var attributes = (await Server.ReadNodeAsync()).GetProperty("Attributes");
         await ActAsync("driver", Broken);
 
@@ -153,9 +175,21 @@ public sealed class DriverCallTests : MachineTest
         var driver = await DriverAsync();
         Assert.Equal((false, false), (driver.GetProperty("Detected").GetBoolean(), driver.GetProperty("Healthy").GetBoolean()));
         Assert.Equal("Failed to connect to docker daemon", driver.GetProperty("HealthDescription").GetString());
-        Assert.DoesNotMatch("driver.docker", (await Server.ReadNodeAsync()).GetProperty("Attributes").GetRawText());
+        Assert.False((await Server.ReadNodeAsync()).GetProperty("Attributes").TryGetProperty("driver.docker", out _));
         await ActAsync("driver", Mended);
         Assert.True(JsonElement.DeepEquals(attributes, (await Server.ReadNodeAsync()).GetProperty("Attributes")));
+    }
+
+    [Fact]
+    public async Task Registration_OfAMachineThatIsOff_MakesAFailedDriverUndetected()
+    {
+        await AddAsync();
+        await ActAsync("driver", Broken);
+        await ActAsync("terminate");
+
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", (await Server.ReadNodeAsync()).GetRawText());
+
+        Assert.False((await DriverAsync()).GetProperty("Detected").GetBoolean());
     }
 
     [Fact]
@@ -235,6 +269,12 @@ public sealed class DriverCallTests : MachineTest
                 await Server.SendOkAsync("PUT", $"/v1/node/{id}/purge");
                 break;
         }
+    }
+
+    private async Task SaveAndRestoreAsync()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/snapshots/saved");
+        await Server.SendOkAsync("POST", "/_emulator/snapshots/saved/restore");
     }
 
     private Task<JsonElement> SetEligibilityAsync(string eligibility) =>
