@@ -5,6 +5,7 @@ using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Requests;
 using NomadNodes.Emulator.Warnings;
+using NomadNodes.Events;
 using NomadNodes.Http;
 using NomadNodes.Nodes;
 using NomadNodes.Settings;
@@ -107,7 +108,7 @@ internal sealed class TrafficMiddleware(
             return EndAfterAsync(response, exchange);
         }
 
-        End(exchange, isLost: false);
+        End(exchange, HasStreamLostConnection(exchange));
         return Task.CompletedTask;
     }
 
@@ -171,11 +172,14 @@ internal sealed class TrafficMiddleware(
                 open.RemoveStream(context.Response);
             }
 
-            End(exchange, context.RequestAborted.IsCancellationRequested);
+            End(exchange, context.RequestAborted.IsCancellationRequested || HasStreamLostConnection(exchange));
         }
 
         await response;
     }
+
+    private static bool HasStreamLostConnection(Exchange exchange) =>
+        exchange.Request.IsStream && exchange.Context.Features.Get<EventStream>() is { HasLostConnection: true };
 
     private void End(Exchange exchange, bool isLost)
     {

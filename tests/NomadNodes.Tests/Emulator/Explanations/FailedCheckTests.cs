@@ -25,6 +25,21 @@ public sealed class FailedCheckTests : WarningTest
         Assert.Null(await ExplanationAsync(Server));
     }
 
+    [Fact]
+    public async Task StreamThatItsClientCloses_DuringItsEvents_IsNotNamed()
+    {
+        await Server.SendOkAsync("POST", "/_emulator/nodes/scale", """{"Count": 100}""");
+
+        for (var round = 0; round < 30; round++)
+        {
+            // Each stream has another topic, so that it does not count as the earlier one that was opened again.
+            (await RawStream.OpenAsync(Server.Port, $"?index=1&topic=Node&topic=Job:{round}")).Dispose();
+        }
+
+        await AllRequestsHaveEndedAsync();
+        Assert.DoesNotContain(NotOpenedAgain, await ExplanationAsync(Server) ?? "", StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(Unmet)]
     [InlineData("/_emulator/requests/check?path=/v1/agent/self")]
