@@ -35,7 +35,8 @@ internal static class NodeEvents
     internal static NodeEvent OfDriver(string name, string description) =>
         new() { Message = description, Subsystem = Driver, Details = new Dictionary<string, string> { [DriverDetail] = name } };
 
-    internal static bool IsOfDriver(NodeEvent one) => one.Subsystem == Driver && one.Details?.ContainsKey(DriverDetail) is true;
+    /// <summary>Gets the name of the driver on which the event reports, or null for another event.</summary>
+    internal static string? DriverOf(NodeEvent one) => one.Subsystem == Driver ? one.Details?.GetValueOrDefault(DriverDetail) : null;
 
     internal static NodeEvent DrainSet(Timestamp at, ulong index) => New("Node drain strategy set", Drain, at, index);
 

@@ -79,13 +79,18 @@ internal sealed class BlockedEvaluations
         }
 
         var feasibility = new JobFeasibility(job);
-        return groups.Select(feasibility.Group)
-            .Any(group => nodes.Exists(node => group.Infeasible(node) is null && !HasReportedDriverSince(node, eval.SnapshotIndex)));
+        return groups.Any(group =>
+            nodes.Exists(node => feasibility.Group(group).Infeasible(node) is null && !HasRecoveredSince(eval.SnapshotIndex, node, group)));
     }
 
     // Nomad: the recovery of a driver leaves the node in its class, which the evaluation knows to be ineligible.
-    private static bool HasReportedDriverSince(Node node, ulong index) =>
-        node.Events?.Any(one => one.CreateIndex > index && NodeEvents.IsOfDriver(one)) is true;
+    private static bool HasRecoveredSince(ulong index, Node node, TaskGroup group)
+    {
+        // The events of a node that was copied from another cluster can have any index.
+        var recent = (node.Events ?? []).Where(one => one.CreateIndex > index && one.CreateIndex < node.ModifyIndex);
+        var needed = (group.Tasks ?? []).Select(task => task.Driver);
+        return node.CreateIndex <= index && recent.Select(NodeEvents.DriverOf).Intersect(needed).Any();
+    }
 
     private static bool IsNewer(Evaluation one, Evaluation other) =>
         one.CreateIndex != other.CreateIndex ? one.CreateIndex > other.CreateIndex : string.CompareOrdinal(one.ID, other.ID) > 0;

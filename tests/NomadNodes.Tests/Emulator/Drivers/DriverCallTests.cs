@@ -93,6 +93,8 @@ public sealed class DriverCallTests : MachineTest
         await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.OtherId}/driver", Broken);
         await SetEligibilityAsync("ineligible");
         await ManualCluster.RunAsync(Server, "web", "service");
+        // The job does not need this driver.
+        await ActAsync("driver", """{"Name": "exec", "Healthy": false}""");
 
         await SetEligibilityAsync("eligible");
         await StatusAfterAsync("1m");
@@ -101,6 +103,22 @@ public sealed class DriverCallTests : MachineTest
         var classes = (await Task.WhenAll(Server.ReadNodeAsync(), Server.ReadNodeAsync(TestServer.OtherId)))
             .Select(node => node.GetProperty("ComputedClass").GetString());
         Assert.Single(classes.Distinct());
+    }
+
+    [Fact]
+    public async Task ServiceThatWaitsForTheDriver_IsPlaced_WhenACopiedNodeOfTheClassJoins()
+    {
+        const string Attributes = """ "Attributes": {"kernel.name": "linux"}, """;
+        await ManualCluster.AddNodeAsync(Server, members: Attributes);
+        await ActAsync("driver", Broken);
+        await ManualCluster.RunAsync(Server, "web", "service");
+
+        await ManualCluster.AddNodeAsync(Server, TestServer.OtherId, Attributes + """
+            "Events": [{"Message": "Healthy", "Subsystem": "Driver", "Details": {"driver": "docker"}, "CreateIndex": 987654}],
+            """);
+        await StatusAfterAsync("1m");
+
+        Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
     }
 
     [Fact]
