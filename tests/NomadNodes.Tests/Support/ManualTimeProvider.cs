@@ -25,6 +25,15 @@ internal sealed class ManualTimeProvider : TimeProvider
         }
     }
 
+    /// <summary>Gets whether a timer fires after exactly this time. A count also includes the other timers of a server.</summary>
+    public bool HasTimerIn(TimeSpan time)
+    {
+        lock (_lock)
+        {
+            return _timers.Exists(t => t.Due == _elapsed + time);
+        }
+    }
+
     public override long GetTimestamp()
     {
         lock (_lock)

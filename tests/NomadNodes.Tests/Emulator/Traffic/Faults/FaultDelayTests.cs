@@ -1,4 +1,3 @@
-using System.Text.Json;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
@@ -92,10 +91,8 @@ public sealed class FaultDelayTests : IAsyncLifetime
     {
         await _server.SendOkAsync("PUT", "/_emulator/faults", """{"Path": "/v1/event/stream", "Delay": "1h"}""");
         await _server.RegisterAsync();
-        var timers = _time.ArmedTimers;
         var stream = RawStream.OpenAsync(_server.Port, "?index=1");
-        await PendingAsync();
-        await Timeouts.WaitUntilAsync(() => _time.ArmedTimers > timers);
+        await DelayHasBegunAsync();
         Assert.False(stream.IsCompleted);
 
         _time.Advance(TimeSpan.FromHours(1));
@@ -122,13 +119,11 @@ public sealed class FaultDelayTests : IAsyncLifetime
     private async Task<Task<string>> DelayedAsync(string rule)
     {
         await _server.SendOkAsync("PUT", "/_emulator/faults", rule);
-        var timers = _time.ArmedTimers;
         var response = _server.Client.GetStringAsync("/v1/nodes");
-        await PendingAsync();
-        await Timeouts.WaitUntilAsync(() => _time.ArmedTimers > timers);
+        await DelayHasBegunAsync();
         Assert.False(response.IsCompleted);
         return response;
     }
 
-    private Task<JsonElement> PendingAsync() => _server.SendOkAsync("GET", "/_emulator/requests/wait?pending=true");
+    private Task DelayHasBegunAsync() => Timeouts.WaitUntilAsync(() => _time.HasTimerIn(TimeSpan.FromHours(1)));
 }
