@@ -25,7 +25,7 @@ internal sealed class ManualTimeProvider : TimeProvider
         }
     }
 
-    /// <summary>Gets whether a timer fires after exactly this time. A count also includes the other timers of a server.</summary>
+    /// <summary>Gets whether a timer fires after exactly this time. It tells that timer from the others of a server.</summary>
     public bool HasTimerIn(TimeSpan time)
     {
         lock (_lock)
