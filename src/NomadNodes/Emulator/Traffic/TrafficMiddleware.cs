@@ -108,7 +108,7 @@ internal sealed class TrafficMiddleware(
             return EndAfterAsync(response, exchange);
         }
 
-        End(exchange, HasStreamLostConnection(exchange));
+        End(exchange, isAborted: false);
         return Task.CompletedTask;
     }
 
@@ -172,17 +172,16 @@ internal sealed class TrafficMiddleware(
                 open.RemoveStream(context.Response);
             }
 
-            End(exchange, context.RequestAborted.IsCancellationRequested || HasStreamLostConnection(exchange));
+            End(exchange, context.RequestAborted.IsCancellationRequested);
         }
 
         await response;
     }
 
-    private static bool HasStreamLostConnection(Exchange exchange) =>
-        exchange.Request.IsStream && exchange.Context.Features.Get<EventStream>() is { HasLostConnection: true };
-
-    private void End(Exchange exchange, bool isLost)
+    private void End(Exchange exchange, bool isAborted)
     {
+        var stream = exchange.Request.IsStream ? exchange.Context.Features.Get<EventStream>() : null;
+        var isLost = isAborted || stream is { HasLostConnection: true };
         try
         {
             if (exchange.Entry is { } entry && !isLost)
