@@ -89,7 +89,7 @@ internal sealed class BlockedEvaluations
         // The events of a node that was copied from another cluster can have any index.
         var recent = (node.Events ?? []).Where(one => one.CreateIndex > index && one.CreateIndex < node.ModifyIndex);
         var needed = (group.Tasks ?? []).Select(task => task.Driver);
-        return node.CreateIndex <= index && recent.Select(NodeEvents.DriverOf).Intersect(needed).Any();
+        return recent.Select(NodeEvents.DriverOf).Intersect(needed).Any();
     }
 
     private static bool IsNewer(Evaluation one, Evaluation other) =>
