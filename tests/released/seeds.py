@@ -372,6 +372,12 @@ class ExportWithRedactedMetadata(Export):
     file = export_of("0.20.0")
 
 
+class ExportWithFailedDriver(Export):
+    """The file that `nomadnodes export --keep team` of 0.21.0 has written. Docker has failed on one of its nodes."""
+
+    file = export_of("0.21.0")
+
+
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", required=True, help="the server's executable")
