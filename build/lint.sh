@@ -16,7 +16,7 @@ files() {
 }
 
 mapfile -t python < <(files '*.py')
-mapfile -t sources < <(files '*.py' | grep -v '^tests/released/\(.*/check\|common/stored\|add_release\)\.py\|^tests/fixtures/\(testdata/\|conftest\)\|/test_[^/]*$')
+mapfile -t sources < <(files '*.py' | grep -v '^tests/released/\(.*/check\|common/stored\|add_release\)\.py\|^tests/fixtures/\(testdata/\|conftest\)\|/test_[^/]*$\|/ordinary/')
 mapfile -t shell < <(files '*.sh')
 ruff check --quiet --no-cache --line-length 140 "${python[@]}"
 mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"

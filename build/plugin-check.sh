@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the tests of the pytest plugin with the oldest and the newest Python, and with the plugins and libraries beside which it must work.
+# Runs the tests of the pytest plugin with the oldest and the newest Python, and in ordinary projects with real libraries.
 # It gets these with micromamba or conda. Usage: build/plugin-check.sh PROGRAM
 set -euo pipefail
 [ $# -eq 1 ] || { echo "Usage: build/plugin-check.sh PROGRAM" >&2; exit 2; }
@@ -7,23 +7,44 @@ program=$(realpath "$1")
 cd "$(dirname "$0")/.."
 source build/common.sh
 
-# check_python VERSION PACKAGE...
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+export PYTHONPATH=$PWD/fixtures/python
+packages=(pytest pytest-asyncio pytest-timeout pytest-xdist aiohttp anyio attrs freezegun httpx requests)
+# The tests mostly wait, so more of them run than the machine has cores.
+parallel=(-n 3)
+# Each run without TLS skips a test of OpenSSL, and each run with TLS skips one of aiohttp.
+expected_skips='Only OpenSSL reads|aiohttp ends TLS'
+
+# run_tests FOLDER ARGUMENT...: runs pytest with the options in the variable server. A skip fails unless expected_skips has its reason.
+run_tests() {
+    env -C "$1" "$program" exec --Seed empty --Log:Level off "${server[@]}" -- python -m pytest -q -rfEs -p no:cacheprovider "${@:2}" |
+        tee "$scratch/output"
+    if grep '^SKIPPED' "$scratch/output" | grep -vE "$expected_skips"; then
+        fail "these tests must not be skipped"
+    fi
+}
+
+# check_python VERSION PACKAGE...: runs all tests of the plugin itself.
 check_python() (
-    packages=(pytest pytest-asyncio pytest-timeout pytest-xdist aiohttp anyio attrs httpx requests "${@:2}")
-    install_tools "plugin-check-$1" "python=$1" "${packages[@]}"
-    # Without these modules, some tests would be skipped.
-    for package in "${packages[@]/pytest-xdist/xdist}"; do
-        python -c "import ${package//-/_}"
-    done
-    cd fixtures/python
-    # The tests mostly wait, so more of them run than the machine has cores.
-    "$program" exec --Seed empty --Log:Level off -- python -m pytest -q -n 3 -p no:cacheprovider
-    certificates=$(mktemp -d)
-    trap 'rm -rf "$certificates"' EXIT
-    "$program" exec --Seed empty --Log:Level off --Http:Tls:Directory "$certificates" -- \
-        python -m pytest -q -n 3 -p no:cacheprovider tests/test_watches.py tests/test_async_watches.py
+    install_tools "plugin-check-$1" "python=$1" "${packages[@]}" "${@:2}"
+    server=()
+    run_tests fixtures/python "${parallel[@]}"
+    server=(--Http:Tls:Directory "$scratch/certificates")
+    run_tests fixtures/python "${parallel[@]}" tests/test_watches.py tests/test_async_watches.py
+)
+
+# check_projects VERSION: runs the ordinary projects, and the tests that need time-machine.
+check_projects() (
+    libraries=(apscheduler cachetools cryptography fastapi pydantic pyjwt pytest-mock sqlalchemy tenacity time-machine uvicorn)
+    install_tools "plugin-check-$1" "python=$1" "${packages[@]}" "${libraries[@]}"
+    server=()
+    run_tests fixtures/python/tests/ordinary
+    run_tests fixtures/python "${parallel[@]}" tests/test_{dates,shared_time,start_date}.py
 )
 
 check_python 3.9 time-machine
-# conda-forge has no time-machine for this version, so its tests are skipped.
+# This is the newest version for which conda-forge has time-machine.
+check_projects 3.13
+expected_skips+="|could not import 'time_machine'"
 check_python 3.15
