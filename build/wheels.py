@@ -98,7 +98,7 @@ def make_wheel(file: Path, out: Path) -> Path:
     tag = f"py3-none-{platform_of(file, program)}"
     script, record = f"{name}.data/scripts/nomadnodes{file.suffix}", f"{name}.dist-info/RECORD"
     contents = {
-        **{module.relative_to(PLUGIN).as_posix(): module.read_bytes() for module in sorted(PLUGIN.glob("pytest_nomadnodes/*.py"))},
+        **{module.relative_to(PLUGIN).as_posix(): module.read_bytes() for module in sorted(PLUGIN.glob("pytest_nomadnodes/**/*.py"))},
         script: program,
         f"{name}.dist-info/LICENSE": (PLUGIN / "LICENSE").read_bytes(),
         f"{name}.dist-info/THIRD-PARTY-NOTICES.txt": (ROOT / "THIRD-PARTY-NOTICES.txt").read_bytes(),

@@ -25,7 +25,7 @@ public sealed partial class TroubleshootingTests
     [InlineData("fixtures.md")]
     public void QuotedMessagesOfTheFixtures_AreInTheirSource(string page)
     {
-        var plugin = Directory.GetFiles(Repository.PathOf("fixtures", "python", "pytest_nomadnodes"), "*.py");
+        var plugin = Directory.GetFiles(Repository.PathOf("fixtures", "python", "pytest_nomadnodes"), "*.py", SearchOption.AllDirectories);
         var package = Directory.GetFiles(Repository.PathOf("fixtures", "go", "nomadtest"), "*.go");
         var source = string.Concat(plugin.Concat(package).Select(File.ReadAllText));
 
