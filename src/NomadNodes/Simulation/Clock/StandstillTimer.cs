@@ -15,13 +15,20 @@ internal sealed class StandstillTimer : ITimer
     {
         _onClock = onClock;
         _lastMove = (clock.Elapsed, clock.Real.GetTimestamp());
-        _looks = clock.Real.CreateTimer(Look, state: null, LookInterval, LookInterval);
+        _looks = clock.Real.CreateTimer(Look, state: null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        _looks.Change(span < LookInterval ? span : LookInterval, LookInterval);
 
         void Look(object? _)
         {
-            if (StandstillOf(clock) >= span)
+            var left = span - StandstillOf(clock);
+            if (left <= TimeSpan.Zero)
             {
                 fire();
+            }
+            else if (left < LookInterval)
+            {
+                // A short wait must not last until the next regular look, by which its client can have timed out.
+                _looks?.Change(left, LookInterval);
             }
         }
     }

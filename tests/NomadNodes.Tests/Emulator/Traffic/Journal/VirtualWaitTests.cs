@@ -57,6 +57,26 @@ public sealed class VirtualWaitTests
     }
 
     [Theory]
+    [InlineData("16ms", 20)]
+    [InlineData("320ms", 350)]
+    public async Task RealTimeAfterOfZero_EndsAWait_AfterItsOwnLength(string wait, int milliseconds)
+    {
+        var real = new FakeTimeProvider();
+        await using var server = await TestServer.StartAsync(
+            settings => settings with { Clock = new ClockSettings { Mode = ClockMode.Manual } }, real);
+        await server.SendOkAsync("PUT", "/_emulator/clock", """{"Waits": "virtual", "RealTimeAfter": "0s"}""");
+        var blocked = server.SendAsync("GET", $"/v1/nodes?index=999&wait={wait}");
+        await server.SendOkAsync("GET", "/_emulator/requests/watchers");
+
+        for (var passed = 0; passed < milliseconds; passed += 10)
+        {
+            real.Advance(TimeSpan.FromMilliseconds(10));
+        }
+
+        Assert.Equal((HttpStatusCode.OK, "[]"), await blocked.WaitAsync(Timeouts.Long));
+    }
+
+    [Theory]
     [InlineData("""{"Waits": "virtual", "RealTimeAfter": "soon"}""", "RealTimeAfter: 'soon' is not a valid duration.")]
     [InlineData("""{"RealTimeAfter": "10s"}""", "RealTimeAfter: needs Waits")]
     public async Task RealTimeAfter_IsValidated(string body, string error)
