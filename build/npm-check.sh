@@ -12,7 +12,7 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 server_log=$scratch/log
 
-cp -r fixtures/javascript/tests/* docs/{javascript,fixtures}.md tests/fixtures/{busy-pool,javascript/package-lock.json} "$scratch"
+cp -r fixtures/javascript/tests/* docs/javascript{,-reference}.md tests/fixtures/{busy-pool,javascript/package-lock.json} "$scratch"
 # Vitest and Jest would take their settings from the original.
 jq '{name, dependencies}' tests/fixtures/javascript/package.json >"$scratch/package.json"
 # If tests/fixtures/javascript/run.sh has installed these packages, npm only compares them with the lock file.

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents;
 
-/// <summary>docs/troubleshooting.md and docs/fixtures.md quote the messages that the program and the fixtures have.</summary>
+/// <summary>docs/troubleshooting.md and docs/go-reference.md quote the messages that the program and the fixtures have.</summary>
 public sealed partial class TroubleshootingTests
 {
     [Theory]
@@ -22,7 +22,7 @@ public sealed partial class TroubleshootingTests
 
     [Theory]
     [InlineData("troubleshooting.md")]
-    [InlineData("fixtures.md")]
+    [InlineData("go-reference.md")]
     public void QuotedMessagesOfTheFixtures_AreInTheirSource(string page)
     {
         var plugin = Directory.GetFiles(Repository.PathOf("fixtures", "python", "pytest_nomadnodes"), "*.py", SearchOption.AllDirectories);

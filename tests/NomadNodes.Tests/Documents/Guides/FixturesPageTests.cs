@@ -2,13 +2,18 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Runs the blocks under "Methods" in docs/fixtures.md, and its command for a seed, in each language.</summary>
+/// <summary>Runs the examples in the reference of each language, with the command for a seed in docs/fixtures.md.</summary>
 [Trait("Suite", "Full")]
 public sealed class FixturesPageTests : IDisposable
 {
     private const string Add = "Add nodes and jobs";
     private const string Terminate = "Terminate or reboot a machine";
+    private const string Driver = "Break a driver";
     private const string Check = "Check the result";
+    private const string Request = "Assert a request";
+
+    // Each reference checks that a service has waited for Docker with this rule.
+    private const string Order = "driver-recovered,eligible";
 
     private readonly Terminal _terminal = new();
 
@@ -30,6 +35,12 @@ public sealed class FixturesPageTests : IDisposable
             def test_seeded(nomad):
                 node = nomad.call("GET", "/v1/nodes")[0]["ID"]
                 {{Indented(Terminate)}}
+
+            def test_driver(nomad):
+                [node] = nomad.add_nodes("a", SchedulingEligibility="ineligible")
+                {{Indented(Driver)}}
+                nomad.call("PUT", f"/v1/node/{node}/eligibility", {"Eligibility": "eligible"})
+                {{CheckOfOrder("python")}}
             """);
 
         await RunWithSeedAsync("pytest -p pytest_nomadnodes");
@@ -48,7 +59,7 @@ public sealed class FixturesPageTests : IDisposable
         await _terminal.SaveAsync("page_test.go", $$"""
             package page
 
-            import ("context"; "testing"; "{{Module}}/nomadtest")
+            import ("context"; "strings"; "testing"; "time"; "{{Module}}/nomadtest")
 
             func TestEmpty(t *testing.T) {
                 nomad := nomadtest.New(t)
@@ -64,6 +75,17 @@ public sealed class FixturesPageTests : IDisposable
                 ctx, node := context.Background(), nodes[0].ID
                 {{BlockOf("go", Terminate)}}
                 if err != nil { t.Fatal(err) }
+            }
+
+            func TestDriver(t *testing.T) {
+                nomad := nomadtest.New(t)
+                ctx, node := context.Background(), nomad.AddNodes(nomadtest.Object{"SchedulingEligibility": "ineligible"}, "a")[0]
+                {{BlockOf("go", Driver)}}
+                nomad.Call("PUT", "/v1/node/"+node+"/eligibility", nomadtest.Object{"Eligibility": "eligible"}, nil)
+                {{CheckOfOrder("go")}}
+                body := strings.NewReader(`{"Eligibility": "ineligible"}`)
+                if _, err := nomad.Client().Post(nomad.Address+"/v1/node/"+node+"/eligibility", "", body); err != nil { t.Fatal(err) }
+                {{BlockOf("go", Request)}}
             }
             """);
 
@@ -85,18 +107,33 @@ public sealed class FixturesPageTests : IDisposable
               const node = (await nomad.call("GET", "/v1/nodes"))[0].ID;
               {{BlockOf("javascript", Terminate)}}
             }, { Seed: "prod" });
+
+            await bubble(async (nomad) => {
+              const [node] = await nomad.addNodes(["a"], { SchedulingEligibility: "ineligible" });
+              {{BlockOf("javascript", Driver)}}
+              await nomad.call("PUT", `/v1/node/${node}/eligibility`, { Eligibility: "eligible" });
+              await {{CheckOfOrder("javascript")}};
+              await fetch(`${nomad.address}/v1/node/${node}/eligibility`, { method: "PUT", body: '{"Eligibility": "ineligible"}' });
+              {{BlockOf("javascript", Request)}}
+            });
             """);
 
         await RunWithSeedAsync("node page.mjs");
     }
 
     private static string BlockOf(string language, string section) =>
-        CodeBlock.AllOf("docs/fixtures.md", language).Single(block => block.Section == section).Text;
+        CodeBlock.AllOf($"docs/{language}-reference.md", language).Single(block => block.Section == section).Text;
+
+    private static string CheckOfOrder(string language) =>
+        File.ReadAllText(Repository.PathOf("docs", $"{language}-reference.md"))
+            .Split('`')
+            .Single(code => code.Contains(Order, StringComparison.Ordinal));
 
     private async Task RunWithSeedAsync(string testCommand)
     {
         Directory.CreateDirectory(Path.Combine(_terminal.Directory.Path, "seeds"));
         await _terminal.SaveAsync("seeds/prod.json", """{"Fleet": {"Count": 1}}""");
-        await _terminal.RunAsync(BlockOf("bash", "Start from your own seed").Replace("pytest", testCommand, StringComparison.Ordinal));
+        var command = CodeBlock.AllOf("docs/fixtures.md", "bash").Single().Text;
+        await _terminal.RunAsync(command.Replace("pytest", testCommand, StringComparison.Ordinal));
     }
 }

@@ -29,6 +29,41 @@ public sealed class OtherLanguagesTests
     public Task PythonProductionTest_Fails_IfTheServiceDoesNotWaitForTheNewNode() =>
         ProductionTestShouldFailAsync("recycler.py", "== \"new\"", "== \"old\"", "AssertionError: Expected … below");
 
+    [ToolsFact("pytest")]
+    public Task PythonRestartTest_Fails_IfTheServiceLeavesItsOwnDrainAlone()
+    {
+        const string Start = "def drain(node: str) -> None:";
+        var run = Guide.RunsOf("python.md").Single(run => run.Command == "pytest test_restart.py");
+        var wrong = run.With("maintenance.py", Start, $$"""{{Start}}{{'\n'}}    if send(f"/v1/node/{node}")["Drain"]: return""");
+        return FollowAsync([wrong with { Failure = "assert 'draining' == 'complete'" }], "1 failed");
+    }
+
+    [ToolsFact("pytest")]
+    public Task PythonSettingsOfAnImport_HaveTheAddressOfEachTest()
+    {
+        const string Test = """
+            import os, pytest
+            URL = os.environ["REAPER_NOMAD_URL"]
+
+            @pytest.mark.parametrize("turn", range(2))
+            def test_settings(nomad, turn):
+                assert URL == nomad.address
+            """;
+        var files = new Dictionary<string, string>(Guide.RunsOf("python.md")[^1].Files) { ["test_settings.py"] = Test };
+        return FollowAsync([new GuideRun("pytest test_settings.py", files)], "2 passed");
+    }
+
+    [NewGoFact]
+    public Task GoRestartTest_Fails_IfTheServiceCannotDrainTwice()
+    {
+        const string Start = "func Drain(address, node string) error {";
+        const string Lock = $"var locked bool\n{Start}\nif locked {{ return errors.New(\"locked\") }}\nlocked = true";
+        var runs = Guide.RunsOf("go.md");
+        var run = runs.Single(run => run.Command.EndsWith("TestRestart", StringComparison.Ordinal));
+        var wrong = run.With("drain.go", Start, Lock) with { Failure = "The restarted drain has failed: locked" };
+        return FollowAsync([runs[0], wrong], "FAIL");
+    }
+
     [ToolsFact("sh", "curl")]
     [Trait("Suite", "Plain")]
     public Task Shell_Passes() => FollowAsync("other-languages.md", "sh test.sh", "passed");
