@@ -61,7 +61,7 @@ done
 # A new test project with the examples of the library's reference, and of the guides that no other test follows.
 (cd "$scratch" && dotnet new xunit --xunit-version v3 -o DrainTests --no-restore --debug:ephemeral-hive >/dev/null)
 example docs/first-test.md "Create the project" | grep xUnit1051 | (cd "$scratch/DrainTests" && bash)
-sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /><PackageReference Include="Microsoft.Extensions.TimeProvider.Testing" Version="11.1.0" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
+sed -i 's|</Project>|<ItemGroup><PackageReference Include="NomadNodes.Testing" Version="*-*" /></ItemGroup></Project>|' "$scratch/DrainTests/DrainTests.csproj"
 python3 build/save-examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
 
 # The packages go to a cache of their own: the next build has the same version and other contents.

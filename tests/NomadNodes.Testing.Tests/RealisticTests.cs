@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests;
@@ -46,14 +45,6 @@ public sealed class RealisticTests
         await real.Clock.SetAsync(ClockMode.Manual);
 
         Assert.Equal("", await ObserveAsync(real));
-    }
-
-    [Fact]
-    public async Task ServerThatFollowsAProvider_IsRealistic()
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = new FakeTimeProvider());
-
-        Assert.Equal(All, await ObserveAsync(nomad));
     }
 
     [Theory]

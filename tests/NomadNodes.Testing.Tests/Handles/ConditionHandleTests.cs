@@ -1,5 +1,5 @@
 using System.Net;
-using Microsoft.Extensions.Time.Testing;
+using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
@@ -29,10 +29,9 @@ public sealed class ConditionHandleTests
     }
 
     [Fact]
-    public async Task Election_FollowsTheTimeOfTheTest()
+    public async Task Election_FollowsAManualClock()
     {
-        var time = new FakeTimeProvider();
-        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = time);
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         using var client = nomad.CreateClient();
 
         await nomad.Condition.StartElectionAsync();
@@ -40,25 +39,23 @@ public sealed class ConditionHandleTests
         Assert.True((await nomad.Condition.GetAsync()).Election);
         await Assert.ThrowsAsync<NomadControlException>(() => nomad.Condition.StartElectionAsync());
         Assert.Equal(HttpStatusCode.InternalServerError, (await client.GetAsync(Nodes)).StatusCode);
-        time.Advance(TimeSpan.FromSeconds(3.5));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(3.5));
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync(Nodes)).StatusCode);
     }
 
     [Fact]
     public async Task HeldRequest_CountsItsTimeFromItsArrival()
     {
-        var time = new FakeTimeProvider();
-        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = time);
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         using var client = nomad.CreateClient();
         await nomad.Condition.SetAsync(new ServerCondition { NoQuorum = true });
-        time.Advance(TimeSpan.FromMinutes(1));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromMinutes(1));
 
         var response = client.GetAsync(Nodes);
         await nomad.Requests.WaitForAsync("GET", "/v1/nodes");
-        time.Advance(TimeSpan.FromSeconds(4));
-        await nomad.Clock.SettleAsync();
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(4));
         Assert.False(response.IsCompleted);
-        time.Advance(TimeSpan.FromSeconds(1));
+        await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(1));
 
         Assert.Equal("No cluster leader", await (await response).Content.ReadAsStringAsync());
     }

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Records;
 using NomadNodes.Testing.Tests.Support;
@@ -159,8 +158,9 @@ public sealed class ServiceRunTests
     [Fact]
     public async Task SharedProvider_IsAdvanced_ForJobsDrainsAndTheTimersOfTheService()
     {
-        var time = new FakeTimeProvider();
-        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = time);
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
+        var time = nomad.Clock.Provider;
+        var start = time.GetUtcNow();
         using var client = nomad.CreateClient();
         var nodes = await nomad.Nodes.AddAsync(2);
         await nomad.Jobs.RunAsync("web", 2);
@@ -169,7 +169,7 @@ public sealed class ServiceRunTests
 
         await nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await nomad.History.ShouldHaveInOrderAsync(nodes[1].ID, ["drain-completed", "eligible"]);
-        Assert.True(time.GetUtcNow() - time.Start >= TimeSpan.FromMinutes(4));
+        Assert.True(time.GetUtcNow() - start >= TimeSpan.FromMinutes(4));
     }
 
     [Fact]

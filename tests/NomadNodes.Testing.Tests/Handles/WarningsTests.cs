@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests.Handles;
@@ -112,10 +111,9 @@ public sealed class WarningsTests
     }
 
     [Fact]
-    public async Task PausesOnASharedClock_Count_AlsoIfAFaultAnswers()
+    public async Task PausesOnAManualClock_Count_AlsoIfAFaultAnswers()
     {
-        var time = new FakeTimeProvider();
-        await using var nomad = await NomadServer.StartAsync(o => o.TimeProvider = time);
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         await nomad.Faults.AddAsync(new FaultRule { Path = "/v1/jobs", Status = 500 });
         using var http = nomad.CreateClient();
 
@@ -124,7 +122,7 @@ public sealed class WarningsTests
             for (var i = 0; i < 500; i++)
             {
                 using var response = await http.GetAsync(new Uri(path, UriKind.Relative));
-                time.Advance(TimeSpan.FromMilliseconds(1));
+                await nomad.Clock.AdvanceAsync(TimeSpan.FromMilliseconds(1));
             }
         }
 

@@ -3,7 +3,6 @@ extern alias Web;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Tests.Support;
@@ -75,22 +74,6 @@ public sealed class HostStartTests : IAsyncLifetime
         await _nomad.Clock.RunForAsync(Seconds(1));
 
         Assert.Equal(Seconds(1), await PassedAsync());
-    }
-
-    [Fact]
-    public async Task ProviderOfTheTest_FollowsRealTime()
-    {
-        var time = new FakeTimeProvider();
-        await using var server = await NomadServer.StartAsync(o => o.TimeProvider = time);
-        await using var nomad = new NomadServer(new ServerLink(new LinkTarget(server.Address)) { RealTime = _real, TimeProvider = time });
-        var begin = time.GetUtcNow();
-        using var host = Host(nomad, WorkIn(Place.Start, stop => Task.Delay(Seconds(3), time, stop)));
-
-        var start = host.StartAsync();
-        await _real.EndStepAsync();
-        await start.WaitAsync(Timeouts.TooLong);
-
-        Assert.InRange(time.GetUtcNow() - begin, Seconds(3), SkippingTime.Step);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Settings;
 using NomadNodes.Testing.Tests.Support;
 
@@ -7,13 +6,10 @@ namespace NomadNodes.Testing.Tests.Time;
 
 public sealed class HoldTests
 {
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Clock_StandsStill_UntilTheHoldEnds(bool hasOwnProvider)
+    [Fact]
+    public async Task Clock_StandsStill_UntilTheHoldEnds()
     {
-        await using var nomad = await NomadServer.StartAsync(o =>
-            (o.Clock, o.TimeProvider) = hasOwnProvider ? (ClockMode.Real, new FakeTimeProvider()) : (ClockMode.Manual, null));
+        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
         var time = nomad.Clock.Provider;
         var start = time.GetUtcNow();
         var (timeout, hold) = (Task.Delay(TimeSpan.FromSeconds(30), time), nomad.Clock.Hold());

@@ -55,7 +55,7 @@ public sealed class ArchitectureTests
     {
         var inRoot = SourceFile.All.Where(file => file.Namespace == "NomadNodes").ToList();
 
-        Assert.Equal(["ServerApp", "ServerAppOptions", "StartBanner"], inRoot.Select(file => file.Name).Order());
+        Assert.Equal(["ServerApp", "StartBanner"], inRoot.Select(file => file.Name).Order());
         Assert.All(
             SourceFile.All.Except(inRoot),
             file => Assert.StartsWith($"NomadNodes.{file.Folder.Replace('/', '.')}.", file.Namespace + ".", StringComparison.Ordinal));

@@ -13,7 +13,7 @@ public sealed class RealTimePaceTests
     [Fact]
     public void ScaledClock_RunsInRealTime_AndThenWithItsScale()
     {
-        using var clock = new SimulatedClock(new ClockSettings { Mode = ClockMode.Scaled, Scale = 100 }, _real, followed: null);
+        using var clock = new SimulatedClock(new ClockSettings { Mode = ClockMode.Scaled, Scale = 100 }, _real);
         clock.Pace.KeepFor(60 * Second);
 
         _real.Advance(60 * Second);
@@ -25,7 +25,7 @@ public sealed class RealTimePaceTests
     [Fact]
     public async Task Advance_GetsOnlyAsFarAsRealTime()
     {
-        using var clock = new SimulatedClock(new ClockSettings { Mode = ClockMode.Manual }, _real, followed: null);
+        using var clock = new SimulatedClock(new ClockSettings { Mode = ClockMode.Manual }, _real);
         clock.Pace.KeepFor(60 * Second);
 
         var limit = clock.Pace.LimitAsync(TimeSpan.TicksPerHour, default).AsTask();

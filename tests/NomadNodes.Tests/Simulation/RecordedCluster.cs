@@ -47,7 +47,7 @@ internal sealed class RecordedCluster : IAsyncDisposable
             StreamTime = new FakeTimeProvider(TestTime.Start),
         };
         var root = new ServiceCollection().AddLogging().AddNomadServices(options).BuildServiceProvider(validateScopes: true);
-        var unnamed = new ClusterOptions("", settings, Followed: null);
+        var unnamed = new ClusterOptions("", settings);
         var cluster = await Cluster.OpenAsync(root.GetRequiredService<IServiceScopeFactory>(), unnamed);
         return new RecordedCluster(root, cluster, calls);
     }

@@ -29,7 +29,7 @@ internal sealed class SimulationBench : IAsyncLifetime
         var services = new ServiceCollection()
             .AddLogging()
             .AddNomadServices(new ServerOptions(settings) { Time = RealTime, StreamTime = RealTime })
-            .AddScoped(_ => new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime, followed: null))
+            .AddScoped(_ => new SimulatedClock(settings.Clock with { Mode = ClockMode.Manual }, RealTime))
             .AddScoped(_ => new SeededRandom(settings.Simulation.Seed ?? 1))
             .AddScoped(_ => StateStore.Open(
                 Storage, new WatchRegistry(), Get<EventLog>(), Clock, Get<Func<Guid>>(), seed: null, Get<CurrentMode>(), out var _));
@@ -38,7 +38,7 @@ internal sealed class SimulationBench : IAsyncLifetime
         Array.ForEach(more, component => services.AddSingleton(component));
         _root = services.BuildServiceProvider(validateScopes: true);
         _scope = _root.CreateAsyncScope();
-        Get<ClusterOptionsAccessor>().Value = new ClusterOptions("", settings, Followed: null);
+        Get<ClusterOptionsAccessor>().Value = new ClusterOptions("", settings);
     }
 
     public ManualTimeProvider RealTime { get; } = new();

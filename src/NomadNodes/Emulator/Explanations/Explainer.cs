@@ -82,7 +82,7 @@ internal sealed class Explainer(
 /// <summary>What can keep a test waiting.</summary>
 /// <param name="Text">The other members as lines for a person. It shows only the first elements of long lists.</param>
 /// <param name="Now">The cluster's time.</param>
-/// <param name="ClockMode">real, scaled, manual or provider.</param>
+/// <param name="ClockMode">real, scaled or manual.</param>
 /// <param name="Simulation">auto or manual.</param>
 /// <param name="Condition">The condition of the server.</param>
 /// <param name="Errors">The parts of the server that have failed.</param>

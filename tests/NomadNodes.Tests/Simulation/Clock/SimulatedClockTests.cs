@@ -161,7 +161,7 @@ public sealed class SimulatedClockTests
     }
 
     private SimulatedClock Make(ClockMode mode, double scale = 1) =>
-        new(new ClockSettings { Mode = mode, Scale = scale }, _real, followed: null);
+        new(new ClockSettings { Mode = mode, Scale = scale }, _real);
 
     private DueEntry Schedule(SimulatedClock clock, int seconds, string name) =>
         clock.Schedule(clock.GetUtcNow() + (seconds * Second), () => _ran.Add(name));

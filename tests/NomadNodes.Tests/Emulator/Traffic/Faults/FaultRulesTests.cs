@@ -19,7 +19,7 @@ public sealed class FaultRulesTests : IDisposable
 
     public FaultRulesTests()
     {
-        _clock = new SimulatedClock(new ClockSettings(), _time, followed: null);
+        _clock = new SimulatedClock(new ClockSettings(), _time);
         _rules = new FaultRules(new SeededRandom(7).Fraction, _clock);
     }
 
