@@ -29,7 +29,8 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
         + "To use that cluster on purpose, do so in a test that starts no service.";
 
     private static readonly AsyncLocal<AddressGuard?> Current = new();
-    private static readonly Lazy<IDisposable> Subscription = new(() => DiagnosticListener.AllListeners.Subscribe(new Observer()));
+    private static readonly Lazy<IDisposable> Subscription =
+        new(() => DiagnosticListener.AllListeners.Subscribe(new Observer<DiagnosticListener>(Listen)));
 
     // A test can use several servers, and can put the address of one into the variable.
     private static readonly ConcurrentDictionary<AddressGuard, LinkTarget> OpenServers = new();
@@ -69,17 +70,37 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
     }
 
     /// <summary>Guards the endpoints of a host that is already built. A web server gives its requests a new execution context.</summary>
-    public void EnterInRequestsOf(IServiceProvider services)
-    {
-        // The subscription ends with the host.
-        services.GetService<DiagnosticListener>()?.Subscribe(new EndpointObserver(this), EndpointObserver.Observes);
-    }
+    public void EnterInRequestsOf(IServiceProvider services) => EnterInRequestsOf(services.GetService<DiagnosticListener>());
 
     public void Dispose() => OpenServers.TryRemove(this, out _);
 
     // No real Nomad has these paths. The fixture needs them if the variable names a shared server.
     private static bool IsControlCall(Uri address) =>
         address.AbsolutePath == ControlPath || address.AbsolutePath.StartsWith($"{ControlPath}/", StringComparison.Ordinal);
+
+    // This also finds the web applications that a guarded service starts itself, whose hosts the fixture never sees.
+    private static void Listen(DiagnosticListener source)
+    {
+        if (source.Name == "HttpHandlerDiagnosticListener")
+        {
+            source.Subscribe(new Observer<KeyValuePair<string, object?>>(Check), name => name == RequestEvent && Current.Value is not null);
+        }
+        else if (source.Name == "Microsoft.AspNetCore")
+        {
+            Current.Value?.EnterInRequestsOf(source);
+        }
+    }
+
+    // The event comes before a request of HttpClient is sent, and an exception fails that request.
+    private static void Check(KeyValuePair<string, object?> raised)
+    {
+        if (raised.Key == RequestEvent && Current.Value is { } guard && raised.Read("Request") is HttpRequestMessage request)
+        {
+            guard.Check(request);
+        }
+    }
+
+    private void EnterInRequestsOf(DiagnosticListener? application) => IncomingRequests.Enter(application, () => Enter());
 
     private bool IsHarmless(Endpoint endpoint) =>
         endpoint == Endpoint.Of(target.Address)
@@ -117,68 +138,6 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
                 $"{request.Method} {address.Scheme}://{address.Authority}{address.AbsolutePath} was refused. {reason} {Remedies}");
             Interlocked.CompareExchange(ref _refusal, refusal, null);
             throw refusal;
-        }
-    }
-
-    /// <summary>Receives each request of a host before its first middleware, in the execution context of that request.</summary>
-    private sealed class EndpointObserver(AddressGuard guard) : IObserver<KeyValuePair<string, object?>>
-    {
-        private const string Activity = "Microsoft.AspNetCore.Hosting.HttpRequestIn";
-        private const string Start = $"{Activity}.Start";
-
-        public static bool Observes(string name) => name is Activity or Start;
-
-        public void OnNext(KeyValuePair<string, object?> value)
-        {
-            if (value.Key == Start)
-            {
-                guard.Enter();
-            }
-        }
-
-        public void OnCompleted()
-        {
-        }
-
-        public void OnError(Exception error)
-        {
-        }
-    }
-
-    /// <summary>
-    /// Receives each request of <see cref="HttpClient"/> before it is sent. An exception fails the request. It also finds the web
-    /// applications that a guarded service starts itself, whose hosts the fixture never sees.
-    /// </summary>
-    private sealed class Observer : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
-    {
-        public void OnNext(DiagnosticListener value)
-        {
-            if (value.Name == "HttpHandlerDiagnosticListener")
-            {
-                value.Subscribe(this, name => name == RequestEvent && Current.Value is not null);
-            }
-            else if (value.Name == "Microsoft.AspNetCore" && Current.Value is { } guard)
-            {
-                value.Subscribe(new EndpointObserver(guard), EndpointObserver.Observes);
-            }
-        }
-
-        public void OnNext(KeyValuePair<string, object?> value)
-        {
-            // The types of payloads are not public, so their documented properties are read by name.
-            if (value is { Key: RequestEvent, Value: { } payload } && Current.Value is { } guard
-                && payload.GetType().GetProperty("Request")?.GetValue(payload) is HttpRequestMessage request)
-            {
-                guard.Check(request);
-            }
-        }
-
-        public void OnCompleted()
-        {
-        }
-
-        public void OnError(Exception error)
-        {
         }
     }
 }

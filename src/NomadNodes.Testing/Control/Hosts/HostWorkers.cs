@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace NomadNodes.Testing.Control;
@@ -8,10 +7,11 @@ namespace NomadNodes.Testing.Control;
 /// Watches the background services of a host for a failure. It keeps their tasks, so their exceptions outlive the disposal of the host.
 /// This type is thread-safe.
 /// </summary>
-internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime, HostOptions options, HostEvents events)
+internal sealed class HostWorkers(KnownHost host, HostOptions options, HostEvents events)
 {
     private readonly Lock _lock = new();
-    private readonly HostedServices _services = new(host);
+    private readonly HostedServices _services = host.HostedServices;
+    private readonly IHostApplicationLifetime _lifetime = host.Lifetime;
     private readonly Dictionary<Task, Task> _verdicts = [];
     private readonly ConcurrentQueue<Task> _returned = [];
     private readonly TaskCompletionSource<Task> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -62,7 +62,7 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
     {
         _services.Resolve();
         var idle = _services.Workers.Where(worker => worker.ExecuteTask is null).ToList();
-        if (idle.Count == 0 || !lifetime.ApplicationStarted.IsCancellationRequested)
+        if (idle.Count == 0 || !_lifetime.ApplicationStarted.IsCancellationRequested)
         {
             return idle.FirstOrDefault();
         }
@@ -114,18 +114,8 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         }
     }
 
-    private bool IsHostRunning()
-    {
-        try
-        {
-            // A disposal cancels the workers without a stop. Only the container shows it.
-            return !host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
-        }
-        catch (ObjectDisposedException)
-        {
-            return false;
-        }
-    }
+    // A disposal cancels the workers without a stop.
+    private bool IsHostRunning() => !host.IsDisposed && !_lifetime.ApplicationStopping.IsCancellationRequested;
 
     private void Judge(Task work, bool hasEndedUnseen)
     {
@@ -143,13 +133,13 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         if (_stopsTheHost)
         {
             // The callbacks of the stop are code of the service, which can block.
-            _ = Task.Run(lifetime.StopApplication);
+            _ = Task.Run(_lifetime.StopApplication);
         }
     }
 
     private bool IsCancelledByTheStop(Task work, bool hasEndedUnseen)
     {
-        if (!lifetime.ApplicationStopping.IsCancellationRequested)
+        if (!_lifetime.ApplicationStopping.IsCancellationRequested)
         {
             return false;
         }
@@ -157,7 +147,7 @@ internal sealed class HostWorkers(IHost host, IHostApplicationLifetime lifetime,
         // In these two cases, the framework may have stopped the host because of this very cancellation.
         if (hasEndedUnseen)
         {
-            return events.ClearsTheWorkers || TokenOf(work) == lifetime.ApplicationStopping;
+            return events.ClearsTheWorkers || TokenOf(work) == _lifetime.ApplicationStopping;
         }
 
         return !(_isHandedBack && events.HasSeenAFailedWorker);

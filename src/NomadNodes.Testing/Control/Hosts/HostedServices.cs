@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 namespace NomadNodes.Testing.Control;
 
 /// <summary>The hosted services of a host. The list is empty until they have been resolved. This type is thread-safe.</summary>
-internal sealed class HostedServices(IHost host)
+internal sealed class HostedServices(IServiceProvider container)
 {
     private volatile IHostedService[]? _services;
 
@@ -39,5 +39,5 @@ internal sealed class HostedServices(IHost host)
     private static bool IsOtherServiceOfUser(IHostedService service) =>
         service is not BackgroundService && service.GetType().Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) is not true;
 
-    private IHostedService[] Find() => [.. host.Services.GetServices<IHostedService>()];
+    private IHostedService[] Find() => [.. container.GetServices<IHostedService>()];
 }

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace NomadNodes.Testing.Control;
@@ -19,11 +18,11 @@ internal sealed class NewHost
     private volatile Moment? _started;
     private volatile bool _isOver;
 
-    public NewHost(ServerLink link, IHost host)
+    public NewHost(ServerLink link, KnownHost host)
     {
         _link = link;
-        _lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
-        _services = new HostedServices(host);
+        _lifetime = host.Lifetime;
+        _services = host.HostedServices;
         // The requests of the start, of the test and of earlier services do not show that a worker has begun.
         _lifetime.ApplicationStarted.Register(() => _started = Now());
     }

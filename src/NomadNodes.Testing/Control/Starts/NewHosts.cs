@@ -1,22 +1,16 @@
 using System.Collections.Concurrent;
-using System.Runtime.CompilerServices;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace NomadNodes.Testing.Control;
 
 /// <summary>The hosts for whose start or workers the runs of a clock may still have to wait. This type is thread-safe.</summary>
 internal sealed class NewHosts(ServerLink link)
 {
-    // A WebApplication and the host inside it are two objects with one lifetime.
-    private readonly ConditionalWeakTable<IHostApplicationLifetime, NewHost> _known = [];
     private readonly ConcurrentDictionary<NewHost, bool> _followed = [];
 
     /// <summary>Begins to follow a host, unless it is known. So a run waits for each host only once.</summary>
-    public NewHost Add(IHost host)
+    public NewHost Add(KnownHost host)
     {
-        var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
-        var added = _known.GetOrAdd(lifetime, _ => new NewHost(link, host));
+        var added = host.GetOrAddStart(link);
         _followed.TryAdd(added, true);
         RemoveEnded();
         return added;
