@@ -21,6 +21,11 @@ for tool in "$@"; do
         /usr/bin/python3 -c "import ${module/venv/ensurepip}" 2>/dev/null || missing+=("$tool")
         continue
     fi
+    # Debian keeps the programs of this server off the PATH.
+    if [ "$tool" = postgres ]; then
+        command -v initdb >/dev/null || compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || missing+=(postgresql)
+        continue
+    fi
     command -v "$tool" "${tool/chromium/chromium-headless-shell}" >/dev/null || missing+=("${packages[$tool]}")
 done
 [ "${#missing[@]}" -gt 0 ] || exit 0
