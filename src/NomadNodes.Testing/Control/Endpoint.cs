@@ -7,9 +7,10 @@ internal readonly record struct Endpoint(string Host, int Port)
 {
     private const int DefaultPort = 4646;
 
+    public bool IsLoopback => Host == "localhost" || (IPAddress.TryParse(Host, out var ip) && IPAddress.IsLoopback(ip));
+
     /// <summary>Gets whether a request reaches a Nomad that runs on this computer with its default port.</summary>
-    public bool IsLocalAgent =>
-        Port == DefaultPort && (Host == "localhost" || (IPAddress.TryParse(Host, out var ip) && IPAddress.IsLoopback(ip)));
+    public bool IsLocalAgent => Port == DefaultPort && IsLoopback;
 
     public static Endpoint Of(Uri address)
     {
@@ -25,4 +26,6 @@ internal readonly record struct Endpoint(string Host, int Port)
         var url = text.Contains("://", StringComparison.Ordinal) ? text : $"http://{text}";
         return Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Host.Length > 0 ? Of(address) : null;
     }
+
+    public override string ToString() => Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
 }

@@ -27,6 +27,7 @@ public sealed class PauseRuleTests
         ["a callback"] = (
             Sleeper with { IsInCallback = true }, 1000, "The callback of a timer has not returned, or a timer is due again and again."),
         ["a call of a handle"] = (Sleeper with { IsCallingHandle = true }, 1000, "A call of a handle is in progress."),
+        ["a call to a cloud"] = (Sleeper with { IsCallingOthers = true }, 1000, "A call to another server is in progress."),
         ["a computation"] = (Sleeper with { IsComputing = true }, 1000, "Code of the service keeps running."),
     };
 

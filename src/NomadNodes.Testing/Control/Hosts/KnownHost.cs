@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -13,16 +14,17 @@ internal sealed class KnownHost
 
     private readonly Lock _lock = new();
     private readonly ConcurrentDictionary<ServerLink, Lazy<NewHost>> _starts = [];
+    private readonly IServiceProvider _container;
+    private readonly DiagnosticListener? _webEvents;
     private ServiceHost? _service;
 
     private KnownHost(IServiceProvider services, IHostApplicationLifetime lifetime)
     {
-        Services = services;
+        _container = services;
+        _webEvents = services.GetService<DiagnosticListener>();
         Lifetime = lifetime;
         HostedServices = new HostedServices(services);
     }
-
-    public IServiceProvider Services { get; }
 
     public IHostApplicationLifetime Lifetime { get; }
 
@@ -35,7 +37,7 @@ internal sealed class KnownHost
         {
             try
             {
-                _ = Services.GetService<IHostApplicationLifetime>();
+                _ = _container.GetService<IHostApplicationLifetime>();
                 return false;
             }
             catch (ObjectDisposedException)
@@ -62,5 +64,12 @@ internal sealed class KnownHost
     }
 
     /// <summary>Gets the start as the clock of a cluster follows it. Each clock does so only once.</summary>
-    public NewHost GetOrAddStart(ServerLink link) => _starts.GetOrAdd(link, new Lazy<NewHost>(() => new NewHost(link, this))).Value;
+    public NewHost GetOrAddStart(ServerLink link) => _starts.GetOrAdd(link, new Lazy<NewHost>(() => Follow(link))).Value;
+
+    private NewHost Follow(ServerLink link)
+    {
+        // An endpoint can call a database before it uses the clock.
+        IncomingRequests.Enter(_webEvents, link.Clock.Threads.Mark);
+        return new NewHost(link, this);
+    }
 }

@@ -70,6 +70,7 @@ internal sealed record PauseRule(TimeSpan Pause, TimeSpan? Silence)
         { IsInCallback: true } => "The callback of a timer has not returned, or a timer is due again and again.",
         { IsComputing: true } => "Code of the service keeps running.",
         { IsCallingHandle: true } => "A call of a handle is in progress.",
+        { IsCallingOthers: true } => "A call to another server is in progress.",
         _ => null,
     };
 }
@@ -88,6 +89,9 @@ internal sealed record ActivitySample
     /// <summary>Gets whether a handle sends a request, which the server does not count. A fake cloud registers machines this way.</summary>
     public bool IsCallingHandle { get; init; }
 
+    /// <summary>Gets whether the clock waits for one of the <see cref="ServiceCalls"/>.</summary>
+    public bool IsCallingOthers { get; init; }
+
     public bool IsComputing { get; init; }
 
     public bool HasTimer { get; init; }
@@ -103,7 +107,7 @@ internal sealed record ActivitySample
     /// <summary>Gets whether the clock keeps to real time, in which a silent service may sleep.</summary>
     public bool IsInRealTime { get; init; }
 
-    /// <summary>Gets the number of timers that have fired, plus the holds and the waits of handles that have ended.</summary>
+    /// <summary>Gets a number that changes when a timer fires, a hold or the wait of a handle ends, or a call begins or ends.</summary>
     public int WakeUps { get; init; }
 
     /// <inheritdoc cref="ServiceStep.Activity"/>

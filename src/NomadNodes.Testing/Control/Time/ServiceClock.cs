@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace NomadNodes.Testing.Control;
 
-/// <summary>What the tested service shares with the cluster's clock: a provider and holds. This type is thread-safe.</summary>
+/// <summary>What the tested service shares with the cluster's clock: a provider, holds and calls. This type is thread-safe.</summary>
 internal sealed class ServiceClock(ServerLink link)
 {
     // A disposal must not wait long for timers that never stop firing.
@@ -18,7 +18,9 @@ internal sealed class ServiceClock(ServerLink link)
 
     public ClockHolds Holds { get; } = new();
 
-    public ServiceThreads Threads { get; } = new();
+    public ServiceThreads Threads { get; } = new(new ServiceCalls(link.Target));
+
+    public ServiceCalls Calls => Threads.Calls;
 
     /// <summary>Gets the provider, or null if the test has not asked for it.</summary>
     public ClusterTimeProvider? Provider => _provider;
@@ -57,10 +59,11 @@ internal sealed class ServiceClock(ServerLink link)
         ThrowIfTimerHasFailed();
     }
 
-    /// <summary>Keeps the holds and the failures of one test from the next one. The disposal reports such a failure.</summary>
+    /// <summary>Keeps the holds, limits and failures of one test from the next one. The disposal reports such a failure.</summary>
     public void BeginNextTest()
     {
         Holds.EndAll();
+        Calls.BeginNextTest();
         KeepForTheDisposal(_provider?.Timers.TakeFailure());
     }
 

@@ -31,6 +31,7 @@ internal static class ServiceFailure
 
     private static async Task<string> AddRequestsAsync(ServerLink link, string message, CancellationToken stop)
     {
+        message = link.AddReachedLimitsTo(message);
         try
         {
             var (requests, dropped) = await link.GetAsync<Journal>("/_emulator/requests", stop);

@@ -25,12 +25,16 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     private ActivitySample? _previous;
     private TimeSpan _idle;
     private long? _lastLook;
+    private TimeSpan _undisturbed;
 
     /// <summary>Begins a new pause, because something that is not visible may have woken the service.</summary>
     public void Restart() => _previous = null;
 
     /// <summary>Returns when the service waits, or after a while with the reason why it does not.</summary>
-    public async Task<ServiceStep> WaitAsync(RunMode mode, CancellationToken cancellationToken)
+    /// <param name="mode">The mode of the step.</param>
+    /// <param name="waitsForCalls">Whether the <see cref="ServiceCalls"/> keep the clock.</param>
+    /// <param name="cancellationToken">A token that cancels the wait.</param>
+    public async Task<ServiceStep> WaitAsync(RunMode mode, bool waitsForCalls, CancellationToken cancellationToken)
     {
         var start = link.RealTime.GetTimestamp();
         while (true)
@@ -39,7 +43,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
             var look = mode is RunMode.RunningClock
                 ? ServiceStep.Of(await ClockReading.TakeAsync(link, cancellationToken))
                 : await looks.TakeAsync();
-            var seen = SignsOf(look, mode);
+            var seen = SignsOf(look, mode, waitsForCalls);
             if (_previous is null || PauseRule.MayHaveWoken(_previous, seen))
             {
                 _sinceWakeUp.Restart();
@@ -50,9 +54,10 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
                 seen = seen with { RequestInProgress = null };
             }
 
-            if (Judge(seen) is not { } reason)
+            if (Judge(seen, waitsForCalls) is not { } reason)
             {
                 _lastLook = null;
+                _clock.Calls.EndRows();
                 return look with { Waiting = true, Watchers = seen.Watchers + seen.HandleWaits };
             }
 
@@ -66,12 +71,20 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
     }
 
     /// <summary>Counts a look. Returns why the service does not wait, or null if it does.</summary>
-    private string? Judge(ActivitySample seen)
+    private string? Judge(ActivitySample seen, bool waitsForCalls)
     {
         var now = link.RealTime.GetTimestamp();
         var elapsed = link.RealTime.GetElapsedTime(_lastLook ?? now, now);
         // If a look is late, the process has had no CPU time, and neither has the service. So that time is no part of its pause.
         var passed = elapsed < 2 * _interval ? elapsed : 2 * _interval;
+        _undisturbed = _previous is null || PauseRule.MayHaveWoken(_previous, seen) ? TimeSpan.Zero : _undisturbed + elapsed;
+        // During a hold, it is not the calls that keep the clock.
+        if (waitsForCalls && seen.Holders is [])
+        {
+            ChargeCalls(elapsed);
+            seen = seen with { IsCallingOthers = _clock.Calls.KeepTheClock && !IsTimerDueInRealTime() };
+        }
+
         var idleBefore = _idle;
         _idle = PauseRule.IdleAfter(_idle, _previous, seen, passed);
         (_lastLook, _previous) = (now, seen);
@@ -85,9 +98,27 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
         return reason;
     }
 
-    private ActivitySample SignsOf(ServiceStep look, RunMode mode)
+    // The wait for calls has its own limits, so it does not count toward those of the run and of a sweep.
+    private void ChargeCalls(TimeSpan elapsed)
+    {
+        // A pause that has ended in a step of the clock is not lost, and nor is time beyond its end.
+        var longestPause = rule.Silence > rule.Pause ? rule.Silence.Value : rule.Pause;
+        var idle = _lastLook is null ? TimeSpan.Zero : TimeSpan.FromTicks(Math.Min(_idle.Ticks, longestPause.Ticks));
+        if (_clock.Calls.Charge(elapsed, idle) is { Ticks: > 0 } kept)
+        {
+            progress.Excuse(kept);
+            link.Sweep?.Prolongation.AddToLimit(kept);
+        }
+    }
+
+    // Such a timer can be the timeout of the call, so it fires as in production. One after the end of the run would only end that run.
+    private bool IsTimerDueInRealTime() => _clock.Provider?.UntilTimers() is [_, ..] timers
+        && timers.Min() is var next && next <= _undisturbed && next <= progress.Left;
+
+    private ActivitySample SignsOf(ServiceStep look, RunMode mode, bool waitsForCalls)
     {
         var timers = _clock.Provider?.Timers;
+        var calls = waitsForCalls ? _clock.Calls.Changes : 0;
         return new ActivitySample
         {
             Holders = _clock.Holds.Places,
@@ -101,7 +132,7 @@ internal sealed class ServicePause(ServerLink link, ServerLooks looks, RunKind k
             IsPolling = look.Polling,
             IsInRealTime = look.RealTimeMs is not null,
             // A running clock can fire timers more often than once in a pause.
-            WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Holds.Ended + _clock.EndedWaits + (timers?.Fired ?? 0),
+            WakeUps = mode is RunMode.RunningClock ? 0 : _clock.Holds.Ended + _clock.EndedWaits + (timers?.Fired ?? 0) + calls,
             Activity = look.Activity,
             EmptyLines = look.EmptyLines,
             Index = look.Index,

@@ -5,10 +5,11 @@ namespace NomadNodes.Testing.Control;
 
 /// <summary>
 /// Knows whether a thread runs code of the service. Compiling, or a busy machine, can stretch a few statements beyond any pause. The code
-/// of the service is each asynchronous flow that has used the clock, and what that flow has started on the thread pool. This type is
-/// thread-safe.
+/// of the service is each asynchronous flow that has used the clock or belongs to a host on that clock, and what that flow has started on
+/// the thread pool. This type is thread-safe.
 /// </summary>
-internal sealed class ServiceThreads
+/// <param name="calls">Receives the calls that this code makes.</param>
+internal sealed class ServiceThreads(ServiceCalls calls)
 {
     // A thread that waits in a call of the operating system looks like one that runs.
     private static readonly TimeSpan LongestRun = TimeSpan.FromSeconds(5);
@@ -25,6 +26,11 @@ internal sealed class ServiceThreads
 
     private readonly ConcurrentDictionary<Thread, long> _entered = new();
 
+    /// <summary>Gets the calls of the service to which the calling code belongs, or null if it belongs to none.</summary>
+    public static ServiceCalls? CallsOfThisFlow => Flow.Value?.Calls;
+
+    public ServiceCalls Calls => calls;
+
     /// <summary>Gets whether another thread runs code of the service.</summary>
     public bool IsAnyRunning => _entered.Any(static entry =>
         entry.Key != Thread.CurrentThread
@@ -37,6 +43,7 @@ internal sealed class ServiceThreads
     /// <summary>Counts the rest of the calling asynchronous method as code of the service.</summary>
     public void Mark()
     {
+        CallListeners.Start();
         Flow.Value = this;
         Enter();
     }

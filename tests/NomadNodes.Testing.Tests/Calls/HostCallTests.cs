@@ -1,0 +1,56 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.Hosting;
+using NomadNodes.Testing.Tests.Hosts;
+using static NomadNodes.Testing.Tests.Hosts.HostKit;
+
+namespace NomadNodes.Testing.Tests.Calls;
+
+/// <summary>The calls of a host keep the clock, also those of code that has not used it.</summary>
+public sealed class HostCallTests
+{
+    [Fact]
+    public async Task Endpoint_KeepsTheClock()
+    {
+        await using var rig = await CallRig.StartAsync();
+        await using var cloud = await MockCloud.StartAsync(_ => rig.WorkAsync(CallRig.Slow));
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseTestServer();
+        builder.Services.AddNomadClock(rig.Nomad);
+        await using var app = builder.Build();
+        app.Run(_ => cloud.CallAsync());
+        await app.StartAsync();
+        using var client = app.GetTestClient();
+
+        Assert.Equal(TimeSpan.Zero, await rig.RunCallAsync(stop => client.GetStringAsync("/", stop)));
+        Assert.Equal(2, rig.Nomad.Link.Clock.Calls.Changes);
+    }
+
+    [Fact]
+    public async Task Worker_KeepsTheClock_IfAnotherFlowHasBuiltItsHost()
+    {
+        await using var rig = await CallRig.StartAsync();
+        await using var cloud = await MockCloud.StartAsync(MockCloud.HangAsync);
+        using var host = await Task.Run(() => HostWith(rig, Place.Execute, cloud));
+
+        await host.StartAsync();
+        await cloud.Called;
+
+        Assert.True(rig.Nomad.Link.Clock.Calls.KeepTheClock);
+    }
+
+    [Fact]
+    public async Task SlowStart_UsesUpNoLimit()
+    {
+        await using var rig = await CallRig.StartAsync();
+        await using var cloud = await MockCloud.StartAsync(_ => rig.WorkAsync(6 * CallRig.Slow));
+        using var host = HostWith(rig, Place.Start, cloud);
+
+        await rig.Nomad.Clock.RunAsync(host.StartAsync());
+
+        Assert.Empty(rig.ReachedLimits);
+    }
+
+    private static IHost HostWith(CallRig rig, Place place, MockCloud cloud) =>
+        Build(services => services.AddNomadClock(rig.Nomad), _ => WorkIn(place, cloud.CallAsync));
+}
