@@ -148,8 +148,10 @@ public sealed class HostStartTests : IAsyncLifetime
         await start;
     }
 
-    [Fact]
-    public async Task ClockRun_SkipsTheWaitsOfAStart_ThatCallsNomadAlone()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task ClockRun_SkipsTheWaitsOfAStart_ThatCallsNomadAlone(bool hasOpenTelemetry)
     {
         using var http = _nomad.CreateClient();
         var loader = WorkIn(Place.Start, async stop =>
@@ -158,7 +160,10 @@ public sealed class HostStartTests : IAsyncLifetime
             await http.GetStringAsync("/v1/nodes", stop);
             await Task.Delay(Seconds(600), _nomad.Clock.Provider, stop);
         });
-        using var host = Host(_nomad, loader, Ticker(_nomad));
+        using var host = Build(
+            services => (hasOpenTelemetry ? services.AddOpenTelemetry().Services : services).AddNomadClock(_nomad),
+            _ => loader,
+            _ => Ticker(_nomad));
         var start = host.StartAsync();
         await _nomad.Link.NewHosts.ReadPhasesAsync();
         _migration.SetResult();

@@ -6,6 +6,9 @@ namespace NomadNodes.Testing.Control;
 /// <summary>The hosted services of a host. The list is empty until they have been resolved. This type is thread-safe.</summary>
 internal sealed class HostedServices(IServiceProvider container)
 {
+    // The hosted services of these libraries do none of the service's work.
+    private static readonly string[] Libraries = ["Microsoft", "OpenTelemetry"];
+
     private volatile IHostedService[]? _services;
 
     public IEnumerable<BackgroundService> Workers => _services?.OfType<BackgroundService>() ?? [];
@@ -37,7 +40,7 @@ internal sealed class HostedServices(IServiceProvider container)
     }
 
     private static bool IsOtherServiceOfUser(IHostedService service) =>
-        service is not BackgroundService && service.GetType().Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) is not true;
+        service is not BackgroundService && !Libraries.Contains(service.GetType().Namespace?.Split('.')[0]);
 
     private IHostedService[] Find() => [.. container.GetServices<IHostedService>()];
 }
