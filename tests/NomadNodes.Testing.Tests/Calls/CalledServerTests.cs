@@ -59,10 +59,12 @@ public sealed class CalledServerTests
     [Fact]
     public void EndWithoutABegin_HidesNoLaterCall()
     {
-        _server.Count(-1);
-        _server.Count(1);
+        var calls = new ServiceCalls(new LinkTarget(new Uri("http://nomad.example")));
 
-        Assert.True(_server.KeepsTheClock);
+        calls.Count("database", -1);
+        calls.Count("database", 1);
+
+        Assert.True(calls.KeepTheClock);
     }
 
     [Theory]

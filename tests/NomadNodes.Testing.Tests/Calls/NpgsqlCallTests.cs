@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Security.Cryptography;
 using NomadNodes.Testing.Control;
 using Npgsql;
@@ -27,6 +28,39 @@ public sealed class NpgsqlCallTests
 
         Assert.Equal(TimeSpan.Zero, passed);
         Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock);
+    }
+
+    [Theory(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task CommandThatOpensASlowConnection_KeepsTheClock_WithoutAnActivity(bool hasPool)
+    {
+        await using var rig = await CallRig.StartAsync();
+        // The first opening of a process compiles much of Npgsql.
+        await using var warm = await OpenPoolAsync(size: 1);
+        List<Activity?> activities = [];
+        await using var database = new NpgsqlDataSourceBuilder($"{ConnectionString};Pooling={hasPool}")
+            .UsePhysicalConnectionInitializer(_ => { }, _ =>
+            {
+                activities.Add(Activity.Current);
+                return rig.WorkAsync(CallRig.Slow);
+            })
+            .Build();
+
+        Assert.Equal(TimeSpan.Zero, await rig.RunCallAsync(stop => TakeTheLockAsync(database, stop)));
+        Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock);
+        Assert.Equal([null], activities);
+    }
+
+    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
+    public async Task OpeningOfAPooledConnection_Ends_WithoutACommand()
+    {
+        await using var rig = await CallRig.StartAsync();
+        _ = rig.Nomad.Clock.Provider;
+
+        await using var database = await OpenPoolAsync(size: 1);
+
+        Assert.Equal((false, 2), (rig.Nomad.Link.Clock.Calls.KeepTheClock, rig.Nomad.Link.Clock.Calls.Changes));
     }
 
     [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
@@ -76,7 +110,7 @@ public sealed class NpgsqlCallTests
         Assert.Contains($"waiting for {server}, whose", Assert.Single(rig.ReachedLimits));
     }
 
-    /// <summary>Creates a pool whose connections are open, because the fixture does not hear Npgsql open one.</summary>
+    /// <summary>Creates a pool whose connections are open, so that a test sees only its commands.</summary>
     private static async Task<NpgsqlDataSource> OpenPoolAsync(int size, string? name = null)
     {
         var database = new NpgsqlDataSourceBuilder($"{ConnectionString};Maximum Pool Size={size}") { Name = name }.Build();

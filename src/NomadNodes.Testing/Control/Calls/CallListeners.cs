@@ -12,7 +12,8 @@ internal static class CallListeners
     [
         DiagnosticListener.AllListeners.Subscribe(new Observer<DiagnosticListener>(HttpCalls.Listen)),
         DiagnosticListener.AllListeners.Subscribe(new Observer<DiagnosticListener>(EntityFrameworkCalls.Listen)),
-        NpgsqlCalls.Listen(),
+        NpgsqlCalls.ListenToSpans(),
+        NpgsqlCalls.ListenToMeter(),
     ]);
 
     /// <summary>Listens from the first call until the process ends.</summary>

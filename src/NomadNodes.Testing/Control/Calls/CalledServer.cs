@@ -24,7 +24,9 @@ internal sealed class CalledServer
     /// <summary>Gets whether the calls have reached a limit before any of them has ended, so the wait has gained nothing.</summary>
     public bool HasOnlyWaited { get; private set; }
 
-    public bool KeepsTheClock => _open > 0 && ReachedLimit is null;
+    public bool HasOpenCalls => _open > 0;
+
+    public bool KeepsTheClock => HasOpenCalls && ReachedLimit is null;
 
     private static string InARowText => $"{LongestInARow.TotalSeconds} s in a row";
 
@@ -34,8 +36,7 @@ internal sealed class CalledServer
     /// <summary>Notes that calls have begun, or with a negative number that they have ended.</summary>
     public void Count(int change)
     {
-        // A flow can become that of the service in the middle of a call.
-        _open = Math.Max(0, _open + change);
+        _open += change;
         _hasChanged = true;
         _hasEndedACall |= change < 0;
     }

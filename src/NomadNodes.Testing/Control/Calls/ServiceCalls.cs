@@ -80,7 +80,11 @@ internal sealed class ServiceCalls(LinkTarget cluster)
     {
         lock (_lock)
         {
-            Count(Find(server), change);
+            // A flow can become that of the service in the middle of a call, so an end can lack its begin.
+            if (change > 0 || _servers.GetValueOrDefault(server) is { HasOpenCalls: true })
+            {
+                Count(Find(server), change);
+            }
         }
     }
 
