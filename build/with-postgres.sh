@@ -1,8 +1,10 @@
 #!/usr/bin/env bash
 # Runs a command beside a temporary PostgreSQL on loopback, whose connection string is in TEST_POSTGRES. The tests of Npgsql need it.
+# It runs in the root of the repository.
 # Usage: build/with-postgres.sh dotnet test tests/NomadNodes.Testing.Tests -c Release --filter NpgsqlCallTests
 set -euo pipefail
-source "$(dirname "$0")/common.sh"
+cd "$(dirname "$0")/.."
+source build/common.sh
 
 # Debian keeps the programs of the server off the PATH.
 initdb=$(command -v initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' | sort -V | tail -n 1) ||
