@@ -14,8 +14,14 @@ public sealed class FilterPredicate<T>
     private Binding[]? _spare;
 
     internal FilterPredicate(
-        FilterType<T> type, Condition condition, BatchCondition<T>? batchCondition, int collections, CancellationToken cancellation) =>
-        (_type, _condition, _batchCondition, _collections, _cancellation) = (type, condition, batchCondition, collections, cancellation);
+        FilterType<T> type, Condition condition, BatchCondition<T>? batchCondition, int collections, CancellationToken cancellation)
+    {
+        _type = type;
+        _condition = condition;
+        _batchCondition = batchCondition;
+        _collections = collections;
+        _cancellation = cancellation;
+    }
 
     /// <summary>
     /// Evaluates the filter for one record. This allocates memory only if the evaluation fails, if the delegates of the members allocate,

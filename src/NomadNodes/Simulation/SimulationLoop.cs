@@ -46,7 +46,14 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         FailedParts failed,
         ILogger<SimulationLoop> log)
     {
-        (_store, _gate, _mode, _random, _clock, _agents, _failed, _log) = (store, gate, mode, random, clock, agents, failed, log);
+        _store = store;
+        _gate = gate;
+        _mode = mode;
+        _random = random;
+        _clock = clock;
+        _agents = agents;
+        _failed = failed;
+        _log = log;
         _progress = progress;
         _runners.AddRange(
             components.Where(component => component.IsEnabled).Select(component => new ComponentRunner(component, clock, Signal)));

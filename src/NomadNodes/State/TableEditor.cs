@@ -107,11 +107,11 @@ internal sealed class TableEditor<TKey, T> : ITableEditor
     {
         for (var i = _undo.Count - 1; i >= 0; i--)
         {
-            var (key, previous, _, _, isFirst) = _undo[i];
-            Set(key, previous);
-            if (isFirst)
+            var change = _undo[i];
+            Set(change.Key, change.Previous);
+            if (change.IsFirst)
             {
-                _changed.Remove(key);
+                _changed.Remove(change.Key);
             }
         }
 

@@ -53,8 +53,11 @@ internal sealed class JobFeed
             }
         }
 
-        (_jobs, _summaries, _evals, _deployments, _nodes) =
-            (state.Jobs.Rows, state.JobSummaries.Rows, state.Evals.Rows, state.Deployments.Rows, state.Nodes.Count);
+        _jobs = state.Jobs.Rows;
+        _summaries = state.JobSummaries.Rows;
+        _evals = state.Evals.Rows;
+        _deployments = state.Deployments.Rows;
+        _nodes = state.Nodes.Count;
         return (changed, removed);
     }
 

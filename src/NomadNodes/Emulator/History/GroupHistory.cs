@@ -116,8 +116,17 @@ internal sealed class GroupHistory(GroupKey key)
     /// <param name="end">The time at which that state has ended.</param>
     public void Forget(Snapshot previous, DateTimeOffset end)
     {
-        (_timeBelow, _belowSince, Running, _stopping, _live) = (TimeBelow(end), null, 0, 0, 0);
-        (IsWatched, IsInJob, Desired, _lastDesired, Limit, LastNode) = (false, false, null, null, 0, "");
+        _timeBelow = TimeBelow(end);
+        _belowSince = null;
+        Running = 0;
+        _stopping = 0;
+        _live = 0;
+        IsWatched = false;
+        IsInJob = false;
+        Desired = null;
+        _lastDesired = null;
+        Limit = 0;
+        LastNode = "";
         _lost.Clear();
         Shortages.CutOff(end, previous);
         Shortages.ForgetMissing();
