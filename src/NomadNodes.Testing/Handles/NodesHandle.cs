@@ -125,7 +125,7 @@ public sealed class NodesHandle
 
     /// <summary>
     /// Makes the agent report the health of a driver. The node gets an event, and no new allocations that need an unhealthy driver. Its
-    /// allocations keep running.
+    /// allocations keep running until a reboot. The history counts the node as unavailable until the driver recovers.
     /// </summary>
     /// <param name="id">The node's ID.</param>
     /// <param name="driver">The name of a driver that the node lists, such as <c>docker</c>.</param>

@@ -26,7 +26,7 @@ internal static class ExplanationDocs
             * `Errors` lists the parts of the server that have failed.
             * `PlannedFailure` is the `Run` of `PUT /_emulator/sweep`, or null.
             * `Disturbances` lists the last 200 injected failures. These are applied fault rules, changes of the condition, interrupted
-              watches, restarts, and restores with `AsNomad`.
+              watches, restarts, restores with `AsNomad`, and the failures and recoveries of drivers.
             * `Jobs` lists the jobs that lack allocations, or whose deployment has not succeeded. The `MissedBy` of a job names the lists
               that your service has read only for other namespaces.
             * `Drained` lists the nodes that are still ineligible after a complete drain, with the jobs that are running or stopping on

@@ -5,8 +5,8 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator.Faults;
 
 /// <summary>
-/// The trouble that a test has caused since the last reset: applied fault rules, conditions, interrupts and restarts. The journal does not
-/// have it all, because it drops requests, and a condition can pass without any. This type is thread-safe.
+/// The trouble that a test has caused since the last reset: applied fault rules, conditions, interrupts, restarts and broken drivers.
+/// The journal does not have it all, because it drops requests, and a condition can pass without any. This type is thread-safe.
 /// </summary>
 internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets secrets) : IStatefulService
 {
@@ -93,7 +93,7 @@ internal sealed class Disturbances([ClusterTime] TimeProvider clock, UrlSecrets 
     private sealed record SavedDisturbances(IReadOnlyList<Disturbance> All);
 }
 
-/// <summary>A fault rule that was applied, a change of the condition, an interrupt, a restart, or a restore as Nomad.</summary>
+/// <summary>An applied fault rule, a change of the condition or of a driver, an interrupt, a restart, or a restore as Nomad.</summary>
 /// <param name="Text">What has happened.</param>
 /// <param name="Count">The number of requests to which a fault rule was applied; otherwise 1.</param>
 /// <param name="First">The first time, on the cluster's clock.</param>

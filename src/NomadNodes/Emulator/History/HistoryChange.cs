@@ -19,6 +19,8 @@ internal sealed record HistoryChange(
     public const string DrainStarted = "drain-started";
     public const string DrainCompleted = "drain-completed";
     public const string DrainCanceled = "drain-canceled";
+    public const string DriverFailed = "driver-failed";
+    public const string DriverRecovered = "driver-recovered";
     public const string Registered = "registered";
     public const string Removed = "removed";
 
@@ -28,7 +30,8 @@ internal sealed record HistoryChange(
     public static IReadOnlyList<string> OfNodes { get; } =
     [
         Registered, Removed, DrainStarted, "drain-updated", DrainCompleted, DrainCanceled, NodeEligibility.Eligible,
-        NodeEligibility.Ineligible, NodeStatus.Initializing, NodeStatus.Ready, NodeStatus.Down, NodeStatus.Disconnected, "updated",
+        NodeEligibility.Ineligible, NodeStatus.Initializing, NodeStatus.Ready, NodeStatus.Down, NodeStatus.Disconnected, DriverFailed,
+        DriverRecovered, "updated",
     ];
 
     /// <summary>For the removal of a node, whether its last drain was complete and it has not been eligible since.</summary>
@@ -109,8 +112,10 @@ internal sealed record HistoryChange(
             DrainChange(before, after),
             before.SchedulingEligibility == after.SchedulingEligibility ? null : after.SchedulingEligibility,
             before.Status == after.Status ? null : after.Status,
+            BrokenDrivers.FailedIn(edit).Any() ? DriverFailed : null,
+            BrokenDrivers.RecoveredIn(edit).Any() ? DriverRecovered : null,
         ];
-        return names is [null, null, null] && !IsBookkeeping(before, after) ? ["updated"] : names.OfType<string>();
+        return names.All(name => name is null) && !IsBookkeeping(before, after) ? ["updated"] : names.OfType<string>();
     }
 
     /// <summary>Describes the change and its cause in one line.</summary>

@@ -37,7 +37,8 @@ internal static class HistoryDocs
             older ones. One write can cause several changes.
 
             * If `Kind` is `node`, then `Change` is `registered`, `removed`, `drain-started`, `drain-updated`, `drain-completed`,
-              `drain-canceled`, `eligible`, `ineligible`, or a status such as `down`. Any other change is `updated`.
+              `drain-canceled`, `eligible`, `ineligible`, `driver-failed`, `driver-recovered`, or a status such as `down`. Any other
+              change is `updated`.
             * If `Kind` is `pool`, then `Change` is `created`, `updated` or `deleted`.
             * If `Kind` is `cluster`, then `Change` is `restarted`, or `restored` for a snapshot or an import.
             * The change `removed` has the field `Drained`. It is true if the last drain of the node was complete, and the node has not been

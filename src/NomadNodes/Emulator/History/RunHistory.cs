@@ -1,4 +1,5 @@
 using NomadNodes.Emulator.Clutter;
+using NomadNodes.Emulator.Faults;
 using NomadNodes.Emulator.Nodes;
 using NomadNodes.Emulator.Warnings;
 using NomadNodes.Model;
@@ -13,8 +14,12 @@ namespace NomadNodes.Emulator.History;
 /// dropped the writes that reached them. This type is thread-safe.
 /// </summary>
 internal sealed class RunHistory(
-    StateStore store, NodeAgentStates agents, MachineEndWarnings ends, [ClusterTime] TimeProvider clock, ServerSettings settings)
-    : IWriteObserver, IStatefulService
+    StateStore store,
+    NodeAgentStates agents,
+    MachineEndWarnings ends,
+    Disturbances disturbances,
+    [ClusterTime] TimeProvider clock,
+    ServerSettings settings) : IWriteObserver, IStatefulService
 {
     private readonly Lock _lock = new();
     private Run _run = new(0, default);
@@ -52,7 +57,12 @@ internal sealed class RunHistory(
         {
             var (watched, turnedOff) = (_run.Groups.Watched, _run.Groups.TurnedOff);
             var firstBoots = _run.Unavailable.FirstBoots;
-            _run = new Run(store.Current.Index, clock.GetUtcNow()) { Drained = _run.Drained, Troubles = _run.Troubles };
+            _run = new Run(store.Current.Index, clock.GetUtcNow())
+            {
+                Drained = _run.Drained,
+                Troubles = _run.Troubles,
+                Broken = _run.Broken,
+            };
             Load(store.Current, previous: store.Current, previousEnd: clock.GetUtcNow(), watched, turnedOff);
             LoadAvailability(store.Current, firstBoots);
         }
@@ -122,7 +132,8 @@ internal sealed class RunHistory(
         {
             return kind is ReplacementKind.Restart
                 ? new SavedRun(_run, store.Current.Index)
-                : new SavedProgress(_run.Groups.Watched, _run.Unavailable.FirstBoots, _run.Drained.TooLate, _run.Groups.TurnedOff);
+                : new SavedProgress(
+                    _run.Groups.Watched, _run.Unavailable.FirstBoots, _run.Drained.TooLate, _run.Groups.TurnedOff, _run.Broken);
         }
     }
 
@@ -154,6 +165,7 @@ internal sealed class RunHistory(
             _run.Troubles.Load(state);
             var saved = replacement.Saved.Find<SavedProgress>();
             _run.Drained.Load(state, saved?.LateDrains ?? []);
+            _run.Broken = saved?.Broken ?? BrokenDrivers.None;
             LoadAvailability(state, saved?.FirstBoots);
             var turnedOff = replacement.Kind is ReplacementKind.RestoreAsNomad ? StillTurnedOffIn(state) : saved?.TurnedOffWork;
             Load(state, replacement.Previous, replacement.Before, saved?.WatchedGroups ?? StillWatchedIn(state), turnedOff ?? []);
@@ -222,8 +234,9 @@ internal sealed class RunHistory(
         _run.Available.Observe();
     }
 
-    private string? WhyUnavailable(Node? node) =>
-        node is null ? HistoryChange.Removed : UnavailableNodes.ReasonOf(node, agents.Of(UuidKey.Of(node.ID)).IsOff);
+    private string? WhyUnavailable(Node? node) => node is null
+        ? HistoryChange.Removed
+        : UnavailableNodes.ReasonOf(node, agents.Of(UuidKey.Of(node.ID)).IsOff, hasBrokenDriver: !_run.Broken.Of(node.ID).IsEmpty);
 
     private void RecordAvailability(Node? before, Node? after, bool isAvailable, HistoryChange change)
     {
@@ -263,6 +276,8 @@ internal sealed class RunHistory(
             _run.Drained.MarkTooLate(start.ID);
         }
 
+        FollowDrivers(edit);
+
         // The start of a machine can leave its node as it was, so a write without changes counts, too.
         var reason = WhyUnavailable(edit.After);
         var cause = changes.Find(change => change.Change == reason)
@@ -271,6 +286,21 @@ internal sealed class RunHistory(
         _run.Drains.Record(edit.Before, IsDraining(edit.After) ? edit.After : null, start ?? cause);
         _run.Unavailable.FollowBoot(edit);
         RecordAvailability(edit.Before, edit.After, isAvailable: reason is null, cause);
+    }
+
+    private void FollowDrivers(RowEdit<Node> edit)
+    {
+        foreach (var driver in BrokenDrivers.FailedIn(edit))
+        {
+            disturbances.Note($"the driver {driver} of the node {edit.After!.Name} failed");
+        }
+
+        foreach (var driver in BrokenDrivers.RecoveredIn(edit).Where(name => _run.Broken.Of(edit.After!.ID).Contains(name)))
+        {
+            disturbances.Note($"the driver {driver} of the node {edit.After!.Name} recovered");
+        }
+
+        _run.Broken = _run.Broken.After(edit);
     }
 
     private void Add(HistoryChange change)
@@ -295,6 +325,8 @@ internal sealed class RunHistory(
 
         public NodeTroubles Troubles { get; init; } = new();
 
+        public BrokenDrivers Broken { get; set; } = BrokenDrivers.None;
+
         public DrainEnds DrainEnds { get; set; } = DrainEnds.None;
 
         public GroupHistories Groups => field ??= new GroupHistories(Drains, Troubles);
@@ -311,5 +343,6 @@ internal sealed class RunHistory(
         IReadOnlyList<GroupKey> WatchedGroups,
         IReadOnlyList<string> FirstBoots,
         IReadOnlyList<string> LateDrains,
-        IReadOnlyList<string> TurnedOffWork);
+        IReadOnlyList<string> TurnedOffWork,
+        BrokenDrivers Broken);
 }

@@ -41,12 +41,13 @@ internal sealed class UnavailableNodes
         Peaks.Record(before, _firstBoots.Contains(change.ID) ? null : after, change);
 
     /// <summary>Gets the change that names why a node takes no work, or null if it does.</summary>
-    public static string? ReasonOf(Node node, bool isOff) => node switch
+    public static string? ReasonOf(Node node, bool isOff, bool hasBrokenDriver) => node switch
     {
         { DrainStrategy: not null } => HistoryChange.DrainStarted,
         { Status: not NodeStatus.Ready } => node.Status,
         { SchedulingEligibility: NodeEligibility.Ineligible } => NodeEligibility.Ineligible,
-        _ => isOff ? HistoryChange.TurnedOff : null,
+        _ when isOff => HistoryChange.TurnedOff,
+        _ => hasBrokenDriver ? HistoryChange.DriverFailed : null,
     };
 
     private static bool LooksNew(Node node, Snapshot state) =>

@@ -12,4 +12,7 @@ public abstract class DriverTest : MachineTest
         (await Server.ReadNodeAsync()).GetProperty("Drivers").GetProperty(name);
 
     protected async Task<bool> IsHealthyAsync() => (await DriverAsync()).GetProperty("Healthy").GetBoolean();
+
+    protected Task<JsonElement> SetEligibilityAsync(string eligibility) =>
+        Server.SendOkAsync("PUT", $"{Node}/eligibility", $$"""{"Eligibility": "{{eligibility}}"}""");
 }
