@@ -89,6 +89,10 @@ internal static class ClientTasks
                 State = Pending,
             };
 
+        /// <summary>Gets the state of a task that its driver cannot start.</summary>
+        public TaskState FailToStart(string error, Timestamp now) =>
+            state.Add(DriverFailure(error, now), NotRestarting(now)) with { State = Dead, Failed = true, FinishedAt = now };
+
         public TaskState Exit(int exitCode, Timestamp now) =>
             state.Add(Terminated(exitCode, signal: 0, now)) with { State = Dead, Failed = exitCode != 0, FinishedAt = now };
 
@@ -136,6 +140,23 @@ internal static class ClientTasks
         {
             KillTimeout = timeout,
             Details = new Dictionary<string, string> { ["kill_timeout"] = text },
+        };
+    }
+
+    private static TaskEvent DriverFailure(string error, Timestamp now) => Event("Driver Failure", error, now) with
+    {
+        DriverError = error,
+        Details = new Dictionary<string, string> { ["driver_error"] = error },
+    };
+
+    private static TaskEvent NotRestarting(Timestamp now)
+    {
+        const string Reason = "Error was unrecoverable";
+        return Event("Not Restarting", Reason, now) with
+        {
+            FailsTask = true,
+            RestartReason = Reason,
+            Details = new Dictionary<string, string> { ["fails_task"] = "true", ["restart_reason"] = Reason },
         };
     }
 
