@@ -2,10 +2,11 @@
 """Records what a real agent and its server do when the health of a driver changes. RecordedDriverTests replays the file.
 
 Docker is a fake on a Unix socket, and QEMU is a script that prints a version, so the machine must have no QEMU of its own.
-An agent checks its drivers every 30 seconds, so the recording takes five minutes. It needs Linux and root.
+An agent checks its drivers every 30 seconds, so the recording takes ten minutes. It needs Linux and root.
 """
 
 import argparse
+import concurrent.futures
 import contextlib
 import json
 import os
@@ -22,18 +23,9 @@ from conversation import EventStream, Watch, wait_until
 from fake_docker import FakeDocker
 from raw_http import Request, send
 from real_server import new_server, require_real_nomad
+from waiting_jobs import CHECK_SECONDS, SETTLE_SECONDS, docker_plugin, job_of, record_waiting_jobs, remove_jobs
 
-CHECK_SECONDS = 45
-# A client reports a new allocation as healthy after 10 seconds.
-SETTLE_SECONDS = 15
 WATCHED = ["/v1/nodes", "/v1/node/ID", "/v1/node/ID/allocations", "/v1/node/pool/default/nodes", "/v1/evaluations", "/v1/jobs"]
-
-
-def job_of(name: str, kind: str) -> dict[str, Any]:
-    task = {"Name": "t", "Driver": "docker", "Config": {"image": "web:1"}, "Resources": {"CPU": 50, "MemoryMB": 32}}
-    # Without a deployment, nothing is written later.
-    group = {"Name": "g", "Update": {"MaxParallel": 0}, "Tasks": [task]}
-    return {"ID": name, "Type": kind, "Datacenters": ["dc1"], "TaskGroups": [group]}
 
 
 def drivers_of(node: dict[str, Any]) -> dict[str, Any]:
@@ -65,18 +57,6 @@ class Recorder:
                 raise TimeoutError(f"The driver {name} did not change.")
 
         return {"driver": name, "result": self._observe(change)}
-
-    def remove_jobs(self, allocations: pathlib.Path) -> None:
-        """The agent has mounted folders and started processes for the allocations, which would outlast it."""
-        for job in self._get("/v1/jobs"):
-            send(self._port, Request("DELETE", f"/v1/job/{job['ID']}"))
-
-        def collect() -> bool:
-            send(self._port, Request("PUT", "/v1/system/gc"))
-            send(self._port, Request("GET", "/v1/client/gc"))
-            return not any(allocations.iterdir())
-
-        wait_until(collect, CHECK_SECONDS)
 
     def _observe(self, act: Callable[[], None]) -> dict[str, Any]:
         before = self.node()
@@ -112,7 +92,7 @@ class Recorder:
         return json.loads(send(self._port, Request("GET", path)).body)
 
 
-def record(folder: pathlib.Path, file: pathlib.Path, version: str) -> None:
+def record_one_agent(folder: pathlib.Path) -> dict[str, Any]:
     docker = FakeDocker(folder / "docker.sock")
     qemu = folder / "qemu-system-x86_64"
     os.environ["PATH"] = f"{folder}{os.pathsep}{os.environ['PATH']}"
@@ -127,11 +107,11 @@ def record(folder: pathlib.Path, file: pathlib.Path, version: str) -> None:
     configuration = {
         "server": {"num_schedulers": 1},
         "client": {"enabled": True, "options": {"driver.allowlist": "docker,qemu"}},
-        "plugin": [{"docker": [{"config": [{"endpoint": f"unix://{folder}/docker.sock"}]}]}],
+        "plugin": docker_plugin(folder),
     }
     with new_server(configuration) as server, contextlib.ExitStack() as cleanup:
         recorder = Recorder(server.port)
-        cleanup.callback(recorder.remove_jobs, server.folder / "data" / "alloc")
+        cleanup.callback(remove_jobs, server.port, server)
         # The agent sends its node again a few seconds after its start.
         time.sleep(SETTLE_SECONDS)
         start = drivers_of(recorder.node())
@@ -145,8 +125,7 @@ def record(folder: pathlib.Path, file: pathlib.Path, version: str) -> None:
             recorder.change_driver("qemu", qemu.unlink),
             recorder.change_driver("qemu", lambda: install_qemu("damaged")),
         ]
-        recording = {"version": version, "Drivers": start, "steps": steps}
-        file.write_text(json.dumps(recording, indent=1, sort_keys=True) + "\n", "utf-8", newline="\n")
+        return {"Drivers": start, "steps": steps}
 
 
 def main() -> None:
@@ -154,8 +133,10 @@ def main() -> None:
     parser.add_argument("file", type=pathlib.Path, help="the recording, which is replaced")
     file = parser.parse_args().file
     version = require_real_nomad()
-    with tempfile.TemporaryDirectory() as folder:
-        record(pathlib.Path(folder), file, version)
+    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor() as threads:
+        waiting_jobs = threads.submit(record_waiting_jobs, pathlib.Path(folder))
+        recording = {"version": version, **record_one_agent(pathlib.Path(folder)), "waiting_jobs": waiting_jobs.result()}
+        file.write_text(json.dumps(recording, indent=1, sort_keys=True) + "\n", "utf-8", newline="\n")
 
 
 if __name__ == "__main__":

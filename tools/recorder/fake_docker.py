@@ -30,6 +30,12 @@ class FakeDocker(socketserver.ThreadingUnixStreamServer):
         self.is_healthy = False
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
+    def lose_containers(self) -> None:
+        """Acts like a machine that reboots."""
+        lost, self.containers = self.containers, {}
+        for container in lost.values():
+            container.ended.set()
+
     def handle_error(self, request: Any, client_address: Any) -> None:
         """The agent closes a connection as soon as it has what it needs."""
         if not isinstance(sys.exc_info()[1], ConnectionError):
@@ -63,6 +69,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 key = uuid.uuid4().hex
                 self.server.containers[key] = Container(urllib.parse.parse_qs(url.query)["name"][0])
                 self._send(201, {"Id": key})
+            case ["containers", key, *_] if key not in self.server.containers:
+                self._send(404, {"message": f"No such container: {key}"})
             case ["containers", key, action]:
                 self._act(key, action)
             case ["containers", key]:

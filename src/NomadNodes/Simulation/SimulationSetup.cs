@@ -16,6 +16,7 @@ internal static class SimulationSetup
         .AddScoped<DrainWriteService>()
         .AddScoped<GarbageWriteService>()
         .AddScoped<GarbageRequests>()
+        .AddScoped<RejectedNodes>()
         // The components run in this order. Nomad: a drain is completed before the scheduler has processed its evaluations.
         .AddScoped<ISimulationComponent, Drainer>()
         .AddScoped<ISimulationComponent, EvaluationBroker>()

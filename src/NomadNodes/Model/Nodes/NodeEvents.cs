@@ -6,7 +6,6 @@ internal static class NodeEvents
     private const string Cluster = "Cluster";
     private const string Drain = "Drain";
     private const string Driver = "Driver";
-    private const string DriverDetail = "driver";
     private const string CompleteMessage = "Node drain complete";
     private const string MarkedAsPrefix = "Node marked as ";
     private const string MissedMessage = "Node heartbeat missed";
@@ -33,10 +32,7 @@ internal static class NodeEvents
 
     /// <summary>Creates an agent's report on a driver. The write gives it its index and time.</summary>
     internal static NodeEvent OfDriver(string name, string description) =>
-        new() { Message = description, Subsystem = Driver, Details = new Dictionary<string, string> { [DriverDetail] = name } };
-
-    /// <summary>Gets the name of the driver on which the event reports, or null for another event.</summary>
-    internal static string? DriverOf(NodeEvent one) => one.Subsystem == Driver ? one.Details?.GetValueOrDefault(DriverDetail) : null;
+        new() { Message = description, Subsystem = Driver, Details = new Dictionary<string, string> { ["driver"] = name } };
 
     internal static NodeEvent DrainSet(Timestamp at, ulong index) => New("Node drain strategy set", Drain, at, index);
 

@@ -72,10 +72,11 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
     private void Start(WriteTransaction write, Node sent, TimeSpan readyAfter)
     {
         var id = UuidKey.Of(sent.ID);
-        NodeRegistration.Register(write, sent);
+        // A new collection tells the scheduler of the start, so that it wakes blocked jobs.
+        NodeRegistration.Register(write, sent with { Drivers = sent.Drivers?.ToDictionary(StringComparer.Ordinal) });
         var index = write.Index;
         var hadTasks = write.AllocsOnNode(id).Any(alloc => !alloc.IsOverForClient);
-        states.RecordStart(id, readyAfter, hadTasks ? index : 0);
+        states.RecordStart(id, readyAfter, index, hadTasks);
         evaluations.Create(write, write.Nodes.Find(id)!, index);
         statuses.Report(write, id, sent.Status);
     }

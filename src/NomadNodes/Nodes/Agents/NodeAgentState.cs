@@ -50,6 +50,9 @@ internal sealed record NodeAgentState
     /// <summary>Gets the index of the machine's last start until its client has reported on its tasks, and otherwise 0.</summary>
     public ulong StartIndex { get; init; }
 
+    /// <summary>Gets the index at which the agent last started again, with or without a reboot, or 0 if it never has.</summary>
+    public ulong RestartIndex { get; init; }
+
     /// <summary>Gets the time at which the machine has started again after it was off, or null if it never has.</summary>
     public DateTimeOffset? StartedAt { get; init; }
 

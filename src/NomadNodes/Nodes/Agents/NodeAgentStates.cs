@@ -106,8 +106,8 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentM
     }
 
     /// <summary>Records the start of a machine that was off. The same write must register its node with all its metadata.</summary>
-    /// <param name="index">The index of this registration if the machine had tasks, and otherwise 0.</param>
-    public void RecordStart(UuidKey id, TimeSpan readyAfter, ulong index)
+    /// <param name="index">The index of this registration.</param>
+    public void RecordStart(UuidKey id, TimeSpan readyAfter, ulong index, bool hadTasks)
     {
         var now = clock.GetUtcNow();
         Change(id, state => new NodeAgentState
@@ -115,12 +115,16 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentM
             Phase = AfterJoin(readyAfter, ++_boots, now),
             ForcedReachable = state.ForcedReachable is false ? false : null,
             Since = now,
-            StartIndex = index,
+            StartIndex = hadTasks ? index : 0,
+            RestartIndex = index,
             StartedAt = now,
             LastHeartbeat = state.LastHeartbeat,
             Usage = state.Usage,
         });
     }
+
+    /// <summary>Records that the agent of a running machine has started again, and has registered its node at this index.</summary>
+    public void RecordRestart(UuidKey id, ulong index) => Change(id, state => state with { RestartIndex = index });
 
     /// <summary>Returns to an earlier state after a write has failed.</summary>
     public void Undo(UuidKey id, NodeAgentState earlier) => Change(id, _ => earlier);

@@ -33,6 +33,7 @@ internal sealed class NodeRegistrar(
             var registered = new Node[nodes.Count];
             var metadata = new ClientMetadata?[nodes.Count];
             var isOff = new bool[nodes.Count];
+            var isRestart = new bool[nodes.Count];
             var order = RequestedNode.OldestFirst(nodes);
             foreach (var at in order)
             {
@@ -44,6 +45,7 @@ internal sealed class NodeRegistrar(
                 metadata[at] = NodeMetadata.AtRegistration(node, known ?? states.Of(key).AbsentNode, states.Of(key));
                 node = metadata[at]?.ApplyTo(node) ?? node;
                 isOff[at] = known is not null && states.Of(key).IsOff;
+                isRestart[at] = known is not null && !isOff[at] && restartsAgents;
                 var hasJoined = boot is not null && known is not null && !isOff[at];
                 if ((hasJoined ? NodeAgentErrors.HasJoined(node) : NodeRegistration.Check(write, node)) is { } error)
                 {
@@ -54,7 +56,7 @@ internal sealed class NodeRegistrar(
                 registered[at] = boot?.Joining(node) ?? node;
                 if (boot is not { IsAbsentAtFirst: true } && !isOff[at])
                 {
-                    Register(write, registered[at], isRestart: known is not null && restartsAgents);
+                    Register(write, registered[at], isRestart[at]);
                 }
             }
 
@@ -68,6 +70,11 @@ internal sealed class NodeRegistrar(
                 else
                 {
                     RecordRegistration(registered[at], boots?[at], metadata[at], write.Now);
+                }
+
+                if (isRestart[at])
+                {
+                    states.RecordRestart(UuidKey.Of(registered[at].ID), write.Index);
                 }
             }
 

@@ -73,6 +73,7 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         Since = state.IsOff ? state.Since : null,
         ReportedStatus = state.ReportedStatus,
         StartIndex = state.StartIndex,
+        RestartIndex = state.RestartIndex,
         StartedAt = state.StartedAt,
         // A change that has not reached the node keeps the time at which it is due.
         Metadata = state.MetadataDueAt is null ? null : state.Metadata,

@@ -20,6 +20,9 @@ internal static class Drivers
         return null;
     }
 
+    /// <summary>Gets whether an attempt has rejected a node for its drivers.</summary>
+    internal static bool WereMissing(AllocMetric? attempt) => attempt?.ConstraintFiltered?.ContainsKey(MissingText) is true;
+
     /// <summary>Gets the names of all drivers that tasks can use on a node.</summary>
     internal static IEnumerable<string> On(Node node) => (node.Attributes?.Keys ?? [])
         .Where(key => key.StartsWith(AttributePrefix, StringComparison.Ordinal))

@@ -8,7 +8,7 @@ namespace NomadNodes.Simulation;
 /// The evaluations that wait for free resources, and the known results for the classes of nodes. Nomad: only the latest one of each job is
 /// kept.
 /// </summary>
-internal sealed class BlockedEvaluations
+internal sealed class BlockedEvaluations(RejectedNodes rejected)
 {
     private readonly Dictionary<UuidKey, Evaluation> _blocked = [];
     private readonly Dictionary<JobKey, UuidKey> _byJob = [];
@@ -64,14 +64,17 @@ internal sealed class BlockedEvaluations
     /// </summary>
     /// <remarks><paramref name="nodes"/>: the nodes that have become usable, have changed, or have more free resources.</remarks>
     public IEnumerable<(UuidKey Id, Evaluation Eval)> For(List<Node> nodes, Snapshot state) => _blocked
-        .Where(one => nodes.Exists(node => MaySuit(one.Value, node.ComputedClass)) || HasFeasibleNode(one.Value, nodes, state))
+        .Where(one => IsWoken(one.Value, nodes.Where(node => !rejected.Contains(JobOf(one.Value), node)), state))
         .Select(one => (one.Key, one.Value));
+
+    private static bool IsWoken(Evaluation eval, IEnumerable<Node> nodes, Snapshot state) =>
+        nodes.Any(node => MaySuit(eval, node.ComputedClass)) || HasFeasibleNode(eval, nodes, state);
 
     private static bool MaySuit(Evaluation eval, string computedClass) =>
         eval.EscapedComputedClass || eval.ClassEligibility?.GetValueOrDefault(computedClass, true) != false;
 
     // A node can have a driver, a device or a network that all other nodes of its class have lacked.
-    private static bool HasFeasibleNode(Evaluation eval, List<Node> nodes, Snapshot state)
+    private static bool HasFeasibleNode(Evaluation eval, IEnumerable<Node> nodes, Snapshot state)
     {
         if (state.Jobs.Find(JobOf(eval))?.Record is not { TaskGroups: { } groups } job)
         {
@@ -79,17 +82,7 @@ internal sealed class BlockedEvaluations
         }
 
         var feasibility = new JobFeasibility(job);
-        return groups.Any(group =>
-            nodes.Exists(node => feasibility.Group(group).Infeasible(node) is null && !HasRecoveredSince(eval.SnapshotIndex, node, group)));
-    }
-
-    // Nomad: the recovery of a driver leaves the node in its class, which the evaluation knows to be ineligible.
-    private static bool HasRecoveredSince(ulong index, Node node, TaskGroup group)
-    {
-        // The events of a node that was copied from another cluster can have any index.
-        var recent = (node.Events ?? []).Where(one => one.CreateIndex > index && one.CreateIndex < node.ModifyIndex);
-        var needed = (group.Tasks ?? []).Select(task => task.Driver);
-        return recent.Select(NodeEvents.DriverOf).Intersect(needed).Any();
+        return groups.Any(group => nodes.Any(node => feasibility.Group(group).Infeasible(node) is null));
     }
 
     private static bool IsNewer(Evaluation one, Evaluation other) =>

@@ -14,7 +14,8 @@ namespace NomadNodes.Simulation;
 /// milliseconds, so that a client can read the job as it was registered, and the new evaluation as the latest one. Changes of nodes are
 /// processed without a delay. If the clock stands still, there is no delay, because it would never end.
 /// </param>
-internal sealed class EvaluationBroker(EvaluationWriteService writes, SimulationSettings settings) : ISimulationComponent
+internal sealed class EvaluationBroker(EvaluationWriteService writes, RejectedNodes rejected, SimulationSettings settings)
+    : ISimulationComponent
 {
     private static readonly TimeSpan DefaultDelay = TimeSpan.FromMilliseconds(5);
 
@@ -29,7 +30,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
     private readonly HashSet<UuidKey> _freedNodes = [];
     private readonly KeyedPriorityQueue<UuidKey, (long, ulong, UuidKey)> _ready = new();
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _delayed = new();
-    private readonly BlockedEvaluations _blocked = new();
+    private readonly BlockedEvaluations _blocked = new(rejected);
     private readonly ReadyNodes _readyNodes = new();
     private CandidateCache _candidates = new();
     private IdleSystemJobs _idleJobs = new();
@@ -254,6 +255,8 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, Simulation
 
             var decision = Scheduler.Process(_blocked.WithLatestClasses(id, current), state, TakenAt(current), now, inputs, _candidates);
             _idleJobs.Note(current, state, context.Version, decision);
+            var blocked = decision.Reblocked ?? decision.CreatedEvals.LastOrDefault(created => created.Status == EvalStatus.Blocked);
+            rejected.Record(new JobKey(current.Namespace, current.JobID), blocked, state);
             if (decision.Reblocked is { } reblocked)
             {
                 _blocked.Put(id, reblocked);

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator.Drivers;
@@ -12,26 +11,30 @@ public sealed class JobWaitingForDriverTests : DriverTest
     [InlineData("ineligible mend eligible")]
     [InlineData("mend ineligible eligible")]
     [InlineData("ineligible mend restore eligible")]
+    [InlineData("import mend")]
     public async Task ServiceThatWaitsForTheDriver_IsPlaced_OnlyWhenItsJobIsEvaluated(string steps)
     {
-        await AddAsync();
-        await ActAsync("driver", Broken);
-        await ManualCluster.RunAsync(Server, "web", "service");
-        foreach (var step in steps.Split(' '))
-        {
-            await (step switch
-            {
-                "mend" => ActAsync("driver", Mended),
-                "restore" => SaveAndRestoreAsync(),
-                _ => SetEligibilityAsync(step),
-            });
-            await StatusAfterAsync("1m");
-        }
+        await PlayAsync(steps);
 
         Assert.Empty(await ManualCluster.RunningAsync(Server, "web"));
 
         await Server.SendOkAsync("PUT", "/v1/job/web/evaluate");
         await StatusAfterAsync("1m");
+
+        Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
+    }
+
+    [Theory]
+    [InlineData("mend reboot")]
+    [InlineData("reboot mend")]
+    [InlineData("mend long-reboot")]
+    [InlineData("ineligible mend reboot eligible")]
+    [InlineData("ineligible mend long-reboot eligible")]
+    [InlineData("ineligible mend restart-agent restore eligible")]
+    [InlineData("mend metadata")]
+    public async Task ServiceThatWaitsForTheDriver_IsPlaced_WhenARealNodeGetsANewClass(string steps)
+    {
+        await PlayAsync(steps);
 
         Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
     }
@@ -89,12 +92,31 @@ public sealed class JobWaitingForDriverTests : DriverTest
         Assert.Single(await ManualCluster.RunningAsync(Server, "web"));
     }
 
+    private async Task PlayAsync(string steps)
+    {
+        await AddAsync();
+        await ActAsync("driver", Broken);
+        await ManualCluster.RunAsync(Server, "web", "service");
+        foreach (var step in steps.Split(' '))
+        {
+            await (step switch
+            {
+                "mend" => ActAsync("driver", Mended),
+                "reboot" => ActAsync("reboot", """{"ByService": false}"""),
+                "long-reboot" => ActAsync("reboot", Times),
+                "restart-agent" => AddAsync(),
+                "metadata" => Server.SendOkAsync("POST", $"/v1/client/metadata?node_id={TestServer.NodeId}", """{"Meta": {"a": "b"}}"""),
+                "restore" => SaveAndRestoreAsync(),
+                "import" => Server.SendOkAsync("PUT", "/_emulator/state", (await Server.SendAsync("GET", "/_emulator/state")).Text),
+                _ => SetEligibilityAsync(step),
+            });
+            await StatusAfterAsync("2m");
+        }
+    }
+
     private async Task SaveAndRestoreAsync()
     {
         await Server.SendOkAsync("PUT", "/_emulator/snapshots/saved");
         await Server.SendOkAsync("POST", "/_emulator/snapshots/saved/restore");
     }
-
-    private Task<JsonElement> SetEligibilityAsync(string eligibility) =>
-        Server.SendOkAsync("PUT", $"{Node}/eligibility", $$"""{"Eligibility": "{{eligibility}}"}""");
 }
