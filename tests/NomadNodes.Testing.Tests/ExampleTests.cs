@@ -19,7 +19,6 @@ public sealed partial class ExampleTests
     [InlineData("README.md")]
     [InlineData("docs/acls.md")]
     [InlineData("docs/add-and-fail-nodes.md")]
-    [InlineData("docs/add-and-fail-nodes.md", "Break a driver in .NET")]
     [InlineData("docs/node-pools.md")]
     [InlineData("docs/testing.md", "Host the server with WebApplicationFactory")]
     [InlineData("docs/testing.md", "Run a host")]
@@ -192,17 +191,6 @@ public sealed partial class ExampleTests
         await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(30));
 
         Assert.Equal("down", (await nomad.Nodes.GetAsync(node.ID)).Status);
-    }
-
-    [Fact]
-    public async Task ExampleOfABrokenDriver_Runs()
-    {
-        await using var nomad = await NomadServer.StartAsync();
-        var node = await nomad.Nodes.AddAsync();
-
-        await nomad.Nodes.SetDriverAsync(node.ID, "docker", healthy: false, description: "daemon hangs");
-
-        Assert.Equal("daemon hangs", (await nomad.Nodes.GetAsync(node.ID)).Events[^1].Message);
     }
 
     [Fact]

@@ -40,6 +40,17 @@ public sealed class DriverHealthTests
         await nomad.Warnings.ShouldBeEmptyAsync();
     }
 
+    [Fact]
+    public async Task Description_IsThatOfTheEvent()
+    {
+        await using var nomad = await NomadServer.StartAsync();
+        var node = await nomad.Nodes.AddAsync();
+
+        await nomad.Nodes.SetDriverAsync(node.ID, "docker", healthy: false, description: "daemon hangs");
+
+        Assert.Equal("daemon hangs", (await nomad.Nodes.GetAsync(node.ID)).Events[^1].Message);
+    }
+
     /// <summary>Runs one pass of the service, and returns the nodes that are ineligible afterwards.</summary>
     private static async Task<List<string>> RunServiceAsync(NomadServer nomad, Controller controller)
     {
