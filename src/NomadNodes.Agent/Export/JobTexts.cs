@@ -11,7 +11,7 @@ namespace NomadNodes.Cli.Export;
 /// </summary>
 internal static partial class JobTexts
 {
-    private static readonly TextRule Tag = new(RedactTag) { KeyOf = KeyOfTag };
+    private static readonly TextRule Tag = new(RedactTag) { KeyOf = KeyOfTag, KeepsKey = tag => NameOfTag(tag).Length > 0 };
 
     // An image or an address is a name, unless it has a user or parameters.
     private static readonly TextRule Address = new(text => UserOrParameter().IsMatch(text) ? SecretNames.Redacted : text);
@@ -200,7 +200,7 @@ internal static partial class JobTexts
 
     private static string NameOfTag(string tag) => string.Concat(tag.TakeWhile(c => char.IsLetterOrDigit(c) || c is '.' or '-' or '_'));
 
-    /// <summary>The summary prints each key, so a key ends before a value. <c>--keep</c> cannot name a comma or a space.</summary>
+    /// <summary>A key ends before a value. <c>--keep</c> cannot name a comma or a space.</summary>
     private static string KeyOfTag(string tag)
     {
         if (NameOfTag(tag) is { Length: > 0 } name)

@@ -20,7 +20,7 @@ internal sealed partial class SeedSecrets(bool keepsAll, IReadOnlyCollection<str
     /// <summary>Gets the number of replaced values.</summary>
     public int Redacted => _redacted;
 
-    /// <summary>Gets the keys of the replaced values that <c>--keep</c> can keep.</summary>
+    /// <summary>Gets the keys of the replaced values that <c>--keep</c> can keep, as far as the seed shows them.</summary>
     public IEnumerable<string> RedactedKeys => _redactedKeys.Keys;
 
     public void RedactJob(JsonObject job)
@@ -106,7 +106,10 @@ internal sealed partial class SeedSecrets(bool keepsAll, IReadOnlyCollection<str
                     return;
                 }
 
-                _redactedKeys.TryAdd(key, true);
+                if (rule.KeepsKey(text))
+                {
+                    _redactedKeys.TryAdd(key, true);
+                }
             }
 
             Interlocked.Increment(ref _redacted);

@@ -26,6 +26,9 @@ internal sealed class TextRule(Func<string, string> redact, Func<string, TextRul
     /// <summary>Gets the key by which <c>--keep</c> names a string. It is null if that option does not apply.</summary>
     public Func<string, string>? KeyOf { get; init; }
 
+    /// <summary>Gets whether the key of a redacted string stays in the seed. Any other key can be secret, and is never printed.</summary>
+    public Func<string, bool> KeepsKey { get; init; } = _ => true;
+
     /// <summary>Creates the rule for an object with known fields. Other fields are <see cref="Unknown"/>.</summary>
     public static TextRule Block(params (TextRule Rule, string[] Names)[] fields)
     {

@@ -133,8 +133,8 @@ public sealed partial class ExportCommandTests : IAsyncLifetime
 
         var (_, output, summary) = await ExportAsync("--from", _server.App.Address.ToString());
 
-        Assert.All(secrets, secret => Assert.DoesNotContain(secret, output, StringComparison.Ordinal));
-        Assert.DoesNotContain("hunter", output);
+        Assert.All(secrets, secret => Assert.DoesNotContain(secret, output + summary, StringComparison.Ordinal));
+        Assert.DoesNotContain("hunter", output + summary);
         Assert.Contains("\"PLAIN\": \"redacted\"", output);
         Assert.Contains("\"owner\": \"redacted\"", output);
         Assert.Contains("\"image\": \"nginx\"", output);
@@ -191,7 +191,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime
             $$$"""{"Nodes": [{"Name": "web"}], "ACL": {"Tokens": [{"Type": "management", "SecretID": "{{{Root}}}"}]}}""");
 
         var (rejected, nothing, error) = await ExportAsync("--from", _server.App.Address.ToString());
-        var (code, output, _) = await ExportAsync("--from", _server.App.Address.ToString(), "--token", Root);
+        var (code, output, summary) = await ExportAsync("--from", _server.App.Address.ToString(), "--token", Root);
         var byVariable = await ExportWithAsync(new() { ["NOMAD_ADDR"] = _server.App.Address.ToString(), ["NOMAD_TOKEN"] = Root });
 
         Assert.Equal((1, ""), (rejected, nothing));
@@ -201,7 +201,7 @@ public sealed partial class ExportCommandTests : IAsyncLifetime
             error);
         Assert.Equal(0, code);
         Assert.Contains("\"web\"", output);
-        Assert.DoesNotContain(Root, output);
+        Assert.DoesNotContain(Root, output + summary);
         Assert.Equal(output, byVariable.Output);
     }
 

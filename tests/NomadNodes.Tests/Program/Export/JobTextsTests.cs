@@ -31,11 +31,12 @@ public sealed class JobTextsTests
     public void RealJob_LosesItsSecrets_AndKeepsItsNames()
     {
         var job = JsonNode.Parse(RealJob)!.AsObject();
+        var secrets = new SeedSecrets(keepsAll: false, []);
 
-        new SeedSecrets(keepsAll: false, []).RedactJob(job);
+        secrets.RedactJob(job);
 
         var lost = StringsOf(JsonNode.Parse(RealJob)).Except(StringsOf(job)).Where(one => !one.Text.Contains(Secret));
-        Assert.DoesNotContain(Secret, job.ToJsonString());
+        Assert.DoesNotContain(Secret, job.ToJsonString() + string.Join(' ', secrets.RedactedKeys));
         Assert.All(
             lost, one => Assert.Matches(@"\.(Config\.args|Config\.mount|MountFlags)\[|\.RelativeDest$|\.Meta\.owner$|\.Policy\.", one.Path));
     }
@@ -50,9 +51,9 @@ public sealed class JobTextsTests
         });
         await server.SendOkAsync("PUT", "/v1/jobs", $$"""{"Job": {{RealJob}} }""");
 
-        var (seed, _) = await ExportAsync(server);
+        var (seed, summary) = await ExportAsync(server);
 
-        Assert.DoesNotContain(Secret, seed);
+        Assert.DoesNotContain(Secret, seed + summary);
         await LoadAsync(server, seed);
         await server.SendOkAsync("PUT", "/v1/jobs", $$"""{"Job": {{await server.SendOkAsync("GET", "/v1/job/rich")}} }""");
     }

@@ -27,7 +27,8 @@ public sealed class RedactedCopyTests : IAsyncLifetime
            "Actions": [{"Name": "dump", "Command": "dump hush", "Args": ["hush"]}],
            "Templates": [{"EmbeddedTmpl": "x", "DestPath": "local/x", "ChangeMode": "script",
                           "ChangeScript": {"Command": "reload hush", "Args": ["hush"]}}],
-           "Services": [{"Name": "s", "Checks": [
+           "Services": [{"Name": "s",
+             "Tags": ["{\"token\":\"hush\"}", "/hooks/hush", "//me:hush@nomad.example", "$2y$05$hush"], "Checks": [
              {"Name": "c", "Type": "script", "Command": "cli hush", "Args": ["hush"], "Interval": 10000000000, "Timeout": 1000000000}]}]
          }]}]}}
         """;
@@ -49,7 +50,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
     {
         var (seed, summary) = await ExportAsync(_server);
 
-        Assert.DoesNotContain("hush", seed);
+        Assert.DoesNotContain("hush", seed + summary);
         Assert.Equal(("redacted", "east"), (MetaOfA(seed, "rack"), MetaOfA(seed, "zone_key")));
         Assert.Contains("See https://nomad.example", seed);
         Assert.Contains(
@@ -65,7 +66,7 @@ public sealed class RedactedCopyTests : IAsyncLifetime
     {
         var (seed, summary) = await ExportAsync(_server, first, second);
 
-        Assert.DoesNotContain("hush", seed);
+        Assert.DoesNotContain("hush", seed + summary);
         Assert.Equal("r1", MetaOfA(seed, "rack"));
         Assert.Contains("\"owner\": \"ml\"", seed);
         Assert.Contains("ipmi_pass, password, proxy.", summary);
@@ -92,21 +93,21 @@ public sealed class RedactedCopyTests : IAsyncLifetime
         var node = (await _server.SendOkAsync("GET", "/v1/nodes?filter=Name==a"))[0].GetProperty("ID");
         await _server.SendOkAsync("POST", "/v1/client/metadata", $$"""{"NodeID": "{{node}}", "Meta": {"db_password": "hush too"} }""");
 
-        var (seed, _) = await ExportAsync(_server);
+        var (seed, summary) = await ExportAsync(_server);
 
         Assert.Contains("HiddenMeta", seed);
-        Assert.DoesNotContain("hush", seed);
+        Assert.DoesNotContain("hush", seed + summary);
         await LoadAsync(_server, seed);
     }
 
     [Fact]
     public async Task Allocations_RepeatNoSecretOfTheirJob()
     {
-        var (seed, _) = await ExportAsync(_server);
+        var (seed, summary) = await ExportAsync(_server);
 
         Assert.Contains("hush", (await _server.SendOkAsync("GET", "/v1/allocations?resources=true")).GetRawText());
         Assert.Equal(2, JsonElement.Parse(seed).GetProperty("Allocs").GetArrayLength());
-        Assert.DoesNotContain("hush", seed);
+        Assert.DoesNotContain("hush", seed + summary);
     }
 
     [Theory]

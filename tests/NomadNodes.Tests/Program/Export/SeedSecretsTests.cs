@@ -96,7 +96,7 @@ public sealed class SeedSecretsTests
     [InlineData("/a hush", "/a")]
     [InlineData("=hush", "=")]
     [InlineData(" hush", "=")]
-    public void TagWithoutAName_IsListed_AndCanBeKept(string tag, string key)
+    public void TagWithoutAName_IsNotListed_ButCanBeKept(string tag, string key)
     {
         var text = JobWith($$"""{"Services":[{"Tags":["{{tag}}"]}]}""");
         var listing = new SeedSecrets(keepsAll: false, []);
@@ -105,7 +105,7 @@ public sealed class SeedSecretsTests
         listing.RedactJob(JsonNode.Parse(text)!.AsObject());
         new SeedSecrets(keepsAll: false, [key]).RedactJob(kept);
 
-        Assert.Equal([key], listing.RedactedKeys);
+        Assert.Empty(listing.RedactedKeys);
         Assert.Equal(text, kept.ToJsonString());
     }
 
