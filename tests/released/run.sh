@@ -17,4 +17,4 @@ check() {
 export -f check
 
 # Two at a time keep two cores busy.
-printf '%s\n' */check.py seeds.py certificates.py | xargs -n 1 -P 2 bash -c 'check "$@"' check "$program"
+printf '%s\n' */check.py seeds.py copied_batch.py certificates.py | xargs -n 1 -P 2 bash -c 'check "$@"' check "$program"

@@ -53,8 +53,6 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
 
     public bool HasLiveAllocations => LiveAllocations.Any();
 
-    public bool HasUnknownWork => LiveAllocations.Any(alloc => alloc.ClientStatus == AllocClientStatus.Unknown);
-
     /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>
     private bool IsWaiting => _pendingEvals.Count > 0 || hasQueuedWork || LiveAllocations.Any(alloc => alloc.IsMigrating);
 

@@ -95,6 +95,11 @@ internal sealed class EvaluationDeletes(StateStore store)
     /// <summary>Nomad: the status of the evaluation does not matter, and neither do allocations that have not started.</summary>
     private static bool IsSafeToDelete(WriteTransaction write, Evaluation eval)
     {
+        if (CopiedWork.IsMark(eval, write))
+        {
+            return false;
+        }
+
         var job = write.Jobs.Find(new JobKey(eval.Namespace, eval.JobID));
         if (job is null || job.Stop || job.Status == JobStatus.Dead)
         {

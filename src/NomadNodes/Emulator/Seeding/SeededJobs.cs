@@ -2,7 +2,6 @@ using NomadNodes.Allocations;
 using NomadNodes.Jobs;
 using NomadNodes.Model;
 using NomadNodes.Scheduling;
-using NomadNodes.Simulation;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator.Seeding;
@@ -16,11 +15,10 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
     public void Put(TimeSpan maxKillTimeout)
     {
         var jobs = seed.Jobs ?? [];
-        var byKey = jobs.ToDictionary(KeyOf);
-        var given = (seed.Allocs ?? []).Select(alloc => new RequestedAllocation(alloc, byKey[new RequestedAllocation(alloc).Key])).ToList();
+        var given = RequestsOf(seed);
         var waiting = WaitingServices.Find(given);
-        var evaluated = byKey.Keys.Where(job => EvaluateOf(job) ?? waiting.Contains(job)).ToHashSet();
-        var requests = given.ConvertAll(one => evaluated.Contains(one.Key) ? one with { Given = AtPresentTime(one) } : one);
+        var evaluated = jobs.Select(KeyOf).Where(job => EvaluateOf(job) ?? waiting.Contains(job)).ToHashSet();
+        var requests = given.ConvertAll(one => evaluated.Contains(one.Key) ? one with { Given = SavedDelays.Resume(one, write.Now) } : one);
 
         // The summary of a parent counts its children, so it must exist first. A child can be a parent too.
         var parents = jobs.Select(job => new JobKey(job.Namespace, job.ParentID)).ToHashSet();
@@ -33,6 +31,7 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
         {
             var placed = new DirectPlacement(write, newId, maxKillTimeout).Place(requests);
             MarkCopiedBatchWork(requests, placed);
+            PutFollowUps(placed.Where((_, at) => evaluated.Contains(given[at].Key) && SavedDelays.IsDisconnected(given[at].Given)));
         }
 
         foreach (var job in jobs)
@@ -49,21 +48,41 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
         }
     }
 
+    /// <summary>Gets the allocations of a valid seed, each with its job.</summary>
+    public static List<RequestedAllocation> RequestsOf(StateDocument seed)
+    {
+        var jobs = (seed.Jobs ?? []).ToDictionary(KeyOf);
+        return [.. (seed.Allocs ?? []).Select(alloc => new RequestedAllocation(alloc, jobs[new RequestedAllocation(alloc).Key]))];
+    }
+
     private static JobKey KeyOf(Job job) => new(job.Namespace, job.ID);
 
     private bool? EvaluateOf(JobKey job) => seed.Evaluates?.TryGetValue((job.Namespace, job.ID), out var value) is true ? value : null;
 
-    private void MarkCopiedBatchWork(IReadOnlyList<RequestedAllocation> requests, IReadOnlyList<Allocation> placed)
+    private void MarkCopiedBatchWork(List<RequestedAllocation> requests, IReadOnlyList<Allocation> placed)
     {
-        foreach (var (request, alloc) in requests.Zip(placed))
+        // An export and Nomad's saved output have the time of the creation, and a handwritten seed does not need it.
+        var copied = placed.Where((alloc, at) =>
+            requests[at].Given.CreateTime > 0 && alloc is { IsTerminal: false, Job.Type: JobType.Batch or JobType.Sysbatch });
+        foreach (var alloc in copied.DistinctBy(alloc => (alloc.Namespace, alloc.JobID)))
         {
-            // An export and Nomad's saved output have this time, and a handwritten seed does not need it.
-            var isCopied = request.Given.CreateTime > 0;
-            if (isCopied && alloc is { IsTerminal: false, Job.Type: JobType.Batch or JobType.Sysbatch })
-            {
-                var eval = write.Evals.Find(UuidKey.Of(alloc.EvalID))!;
-                write.Evals.Put(eval with { StatusDescription = BatchLength.CopiedWork }, write.Index);
-            }
+            CopiedWork.Mark(write, alloc);
+        }
+    }
+
+    // The scheduler creates these evaluations only at the moment of a disconnection.
+    private void PutFollowUps(IEnumerable<Allocation> unknown)
+    {
+        var followUps =
+            from alloc in unknown
+            from followUp in SavedDelays.FollowUpsOf(alloc)
+            where followUp.Due > write.Now
+            select (Job: new JobKey(alloc.Namespace, alloc.JobID), FollowUp: followUp);
+        foreach (var (job, followUp) in followUps.Distinct())
+        {
+            var eval = NewEvaluation.Of(newId().ToString(), write.Jobs.Find(job)!, followUp.Trigger, write.NextIndex(), write.Now);
+            var delayed = eval with { StatusDescription = followUp.Description, WaitUntil = followUp.Due };
+            NewEvaluation.Store(write, delayed, EventType.EvaluationUpdated);
         }
     }
 
@@ -83,34 +102,4 @@ internal sealed class SeededJobs(WriteTransaction write, StateDocument seed, Fun
             ChildSummaries.Count(write, job, before: "", write.Jobs.Find(KeyOf(job))!.Status);
         }
     }
-
-    /// <summary>
-    /// Moves a failure to this cluster's time, which can be far from that of the original. If the allocation awaits a follow-up
-    /// evaluation, which a seed cannot have, its delay begins again. Otherwise, the delay has passed.
-    /// </summary>
-    private Allocation AtPresentTime(RequestedAllocation request)
-    {
-        var (alloc, now) = (request.Given, write.Now.ToUnixNanoseconds());
-        var failedAt = Rescheduling.FailedAt(alloc);
-        if (alloc is not { ClientStatus: AllocClientStatus.Failed, IsServerTerminal: false, NextAllocation: "" }
-            || Rescheduling.Next(alloc, request.GroupOf(request.Job!)?.ReschedulePolicy, failedAt) is not { } due)
-        {
-            return alloc;
-        }
-
-        var shift = alloc.FollowupEvalID.Length > 0 ? now - failedAt : Math.Min(0, now - due.ToUnixNanoseconds());
-        return shift == 0 && alloc.FollowupEvalID.Length == 0 ? alloc : Shifted(alloc, failedAt, shift);
-    }
-
-    private static Allocation Shifted(Allocation alloc, long failedAt, long shift) => alloc with
-    {
-        FollowupEvalID = "",
-        CreateTime = (alloc.CreateTime > 0 ? Math.Min(alloc.CreateTime, failedAt) : failedAt) + shift,
-        ModifyTime = failedAt + shift,
-        // The placement derives them from these two times.
-        TaskStates = null,
-        RescheduleTracker = alloc.RescheduleTracker is { Events: { } events } tracker
-            ? tracker with { Events = [.. events.Select(past => past with { RescheduleTime = past.RescheduleTime + shift })] }
-            : alloc.RescheduleTracker,
-    };
 }

@@ -52,7 +52,17 @@ internal static class StateDocumentReader
         }
 
         errors.AddRange(document.Index is null ? SeedValidation.Validate(document) : ExportedStateValidation.Validate(document));
-        return errors.Count == 0 ? document : null;
+        if (errors.Count > 0)
+        {
+            return null;
+        }
+
+        if (document.Index is null)
+        {
+            WaitingServices.Warn(document, errors);
+        }
+
+        return document;
     }
 
     private static ReadOnlyMemory<byte>? ToJson(ReadOnlyMemory<byte> text, DocumentErrors errors, string source)

@@ -21,6 +21,43 @@ internal static class WaitingServices
            select allocs.Key.Key,
     ];
 
+    /// <summary>Warns if the evaluation of such a service also places allocations that the seed lacks.</summary>
+    /// <param name="seed">A valid seed.</param>
+    public static void Warn(StateDocument seed, DocumentErrors errors)
+    {
+        var requests = SeededJobs.RequestsOf(seed);
+        var waiting = Find(requests);
+        var growing = (
+            from request in requests
+            where waiting.Contains(request.Key) && seed.Evaluates?.ContainsKey((request.Key.Namespace, request.Key.ID)) is not true
+            group request by request.Key into job
+            let added = CountMissing([.. job])
+            where added > 0
+            select (job.Key.ID, Added: added)).ToList();
+        if (growing is [var first, ..])
+        {
+            var others = growing.Count > 1 ? $" The same holds for {CountText.Of(growing.Count - 1, "other job")}." : "";
+            errors.Warn(
+                nameof(WaitingServices),
+                () => $"Allocs: An allocation of the job '{first.ID}' awaits its replacement, so the scheduler also places the "
+                    + $"{CountText.Of(int.CreateSaturating(first.Added), "allocation")} that the seed lacks.{others} "
+                    + "Add the job's other allocations with their nodes, or set \"Evaluate\" in the job.");
+        }
+    }
+
+    /// <param name="requests">The allocations of one job.</param>
+    private static long CountMissing(List<RequestedAllocation> requests)
+    {
+        var job = requests[0].Job!;
+        var byGroup = requests.ToLookup(request => request.GroupOf(job)?.Name, request => request.Given);
+        return (job.TaskGroups ?? []).Sum(group => Math.Max(0, group.Count - CountPlaces(group, byGroup[group.Name])));
+    }
+
+    private static int CountPlaces(TaskGroup group, IEnumerable<Allocation> allocs) => allocs
+        .Where(alloc => !alloc.IsTerminal || (alloc.NextAllocation.Length == 0 && NeedsReplacement(alloc, group)))
+        .DistinctBy(alloc => alloc.Name)
+        .Count();
+
     private static bool IsWaiting(TaskGroup group, List<Allocation> allocs)
     {
         if (allocs.Count(alloc => !alloc.IsTerminal && !NeedsReplacement(alloc, group)) >= group.Count)

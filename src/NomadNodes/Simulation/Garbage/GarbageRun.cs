@@ -22,7 +22,7 @@ internal sealed class GarbageRun(WriteTransaction write, GarbageThresholds thres
             List<Allocation> own = [.. write.AllocsOfEval(UuidKey.Of(eval.ID))];
             var over = own.FindAll(alloc => IsGarbage(alloc, thresholds.Of(eval)));
             allocs.AddRange(over);
-            if (over.Count == own.Count)
+            if (over.Count == own.Count && !CopiedWork.IsMark(eval, write))
             {
                 evals.Add(eval);
             }

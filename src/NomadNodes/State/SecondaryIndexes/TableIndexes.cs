@@ -22,6 +22,10 @@ internal static class EvalIndexes
 
     /// <summary>Gets the order of the list, by CreateIndex and then by ID.</summary>
     public static readonly SecondaryIndex<ulong, UuidKey, Evaluation> ByCreation = new(eval => eval.CreateIndex);
+
+    /// <summary>Gets only the evaluations that mark copied batch work.</summary>
+    public static readonly SecondaryIndex<JobKey, UuidKey, Evaluation> CopiedWorkByJob =
+        new(eval => eval.StatusDescription == Evaluation.OfCopiedWork ? new JobKey(eval.Namespace, eval.JobID) : null);
 }
 
 /// <summary>The secondary indexes of the deployments.</summary>

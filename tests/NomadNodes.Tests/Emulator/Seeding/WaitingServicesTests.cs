@@ -139,6 +139,22 @@ public sealed class WaitingServicesTests : IAsyncLifetime
         Assert.Equal(0, await CountOnNewNodeAsync());
     }
 
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    public async Task Load_Warns_IfItAddsAllocationsUnasked(bool? evaluate, bool warns)
+    {
+        await PlayAsync("fail");
+        var seed = await SaveAsync();
+        Edit(seed, alloc => alloc["Job"]!["TaskGroups"]![0]!["Count"] = 10);
+        Edit(seed, alloc => alloc["Job"]!["Evaluate"] = evaluate);
+
+        var response = (await _server.SendOkAsync("PUT", "/_emulator/state", seed.ToJsonString())).GetRawText();
+
+        Assert.Equal(warns, response.Contains("also places the 8 allocations that the seed lacks", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task StatedEvaluate_TakesPrecedence()
     {

@@ -37,6 +37,49 @@ public sealed class CopiedBatchTests
         Assert.Equal(Running, await CountsAsync(other));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Work_KeepsRunning_AfterAScalingAndTheRemovalOfEvaluations(bool deletes)
+    {
+        await using var copy = await StartCopyAsync((await ExportOfAsync("batch")).Seed);
+        await copy.SendOkAsync("POST", "/v1/job/etl/scale", """{"Count": 2, "Target": {"Group": "g"}}""");
+        await AdvanceAsync(copy, "1m");
+
+        if (deletes)
+        {
+            await copy.SendOkAsync("PUT", "/v1/operator/scheduler/configuration", """{"PauseEvalBroker": true}""");
+            await copy.SendOkAsync("DELETE", "/v1/evaluations", """{"Filter": "JobID == etl"}""");
+        }
+        else
+        {
+            await copy.SendOkAsync("PUT", "/v1/system/gc");
+        }
+
+        await AdvanceAsync(copy, "1m");
+        await copy.SendOkAsync("PUT", "/_emulator/snapshots/scaled");
+        await copy.SendOkAsync("POST", "/_emulator/snapshots/scaled/restore");
+        await AdvanceAsync(copy, "1h");
+
+        Assert.Equal(["'etl' g: 2 running, 0 queued"], await CountsAsync(copy));
+    }
+
+    [Fact]
+    public async Task NewJobWithTheIdOfAPurgedCopy_Ends_AndTheMarkIsCollected()
+    {
+        await using var copy = await StartCopyAsync((await ExportOfAsync("batch")).Seed);
+        await copy.SendOkAsync("DELETE", "/v1/job/etl?purge=true");
+
+        await RunAsync(copy, "etl", "batch");
+        Assert.Empty(await CountsAsync(copy));
+
+        await copy.SendOkAsync("DELETE", "/v1/job/etl?purge=true");
+        await AdvanceAsync(copy, "1m");
+        await copy.SendOkAsync("PUT", "/v1/system/gc");
+        await AdvanceAsync(copy, "1m");
+        Assert.Empty((await copy.SendOkAsync("GET", "/v1/evaluations")).EnumerateArray());
+    }
+
     [Fact]
     public async Task Work_EndsAfterAStatedDuration()
     {

@@ -193,7 +193,7 @@ public sealed class CopiedWorkTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task DisconnectedNode_IsNamedWithItsJobs()
+    public async Task DisconnectedNode_IsNamed_AndItsWorkExpires()
     {
         await RunAsync(_server, "web", "service", """ "Disconnect": {"LostAfter": 600000000000},""");
         await _server.SendOkAsync("PUT", $"/_emulator/node/{NodeId}/silence", """{"Silent": true}""");
@@ -202,9 +202,9 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         var (_, summary) = await ReplaceByCopyAsync();
         await AdvanceAsync(_server, "20m");
 
-        Assert.Contains("never go down in the copy: 'a'. The unknown allocations of these jobs never expire: 'web'.", summary);
+        Assert.Contains("never go down in the copy: 'a'.", summary);
         Assert.Equal("disconnected", (await ReadAsync($"/v1/node/{NodeId}", "Status")).GetString());
-        Assert.Equal("unknown", (await _server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
+        Assert.Equal("lost", (await _server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
     }
 
     /// <summary>The reset sets the clock back, as a manual clock is behind a real cluster.</summary>
