@@ -21,8 +21,7 @@ internal sealed partial class ExceptionHandling(ILogger<ExceptionHandling> logge
         {
             if (failure is ConnectionResetException)
             {
-                // A read of the body fails before RequestAborted is set. Kestrel would try to read the rest, and log an error.
-                context.Abort();
+                await LostClient.AbortAsync(context);
             }
 
             // The client closed the connection, so errors that follow from that cannot be reported to it.

@@ -1,4 +1,6 @@
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
+using NomadNodes.Http;
 
 namespace NomadNodes.Emulator.Journal;
 
@@ -22,6 +24,11 @@ internal sealed class BufferedBody(HttpRequest request, byte[] bytes)
             var body = new BufferedBody(request, bytes);
             body.Rewind();
             return body;
+        }
+        catch (ConnectionResetException)
+        {
+            await LostClient.AbortAsync(request.HttpContext);
+            return null;
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using NomadNodes.Http;
 
@@ -26,6 +27,11 @@ internal static class UnreadBody
         {
             // The body is too large or has another length than announced. It is not recorded, and the response does not change.
             return true;
+        }
+        catch (ConnectionResetException)
+        {
+            await LostClient.AbortAsync(context);
+            return false;
         }
         catch (Exception error) when (error is IOException or OperationCanceledException || context.RequestAborted.IsCancellationRequested)
         {
