@@ -8,13 +8,16 @@ internal sealed class DocumentErrors : List<string>
     // If there are more, the document probably has another type, and the user needs only some of them.
     private const int MaxWarnings = 20;
 
+    // Each unknown name costs a search for a similar one.
+    private const int MaxKinds = 1000;
+
     private readonly List<string> _warnings = [];
     private readonly List<string> _misspellings = [];
     private readonly HashSet<string> _kinds = new(StringComparer.Ordinal);
 
     public IReadOnlyList<string> Warnings => _warnings;
 
-    /// <summary>Gets the warnings about unknown names that are similar to known ones. Other warnings cannot crowd them out.</summary>
+    /// <summary>Gets the warnings about unknown names that are similar to known ones, also those after the last warning.</summary>
     public IReadOnlyList<string> Misspellings => _misspellings;
 
     /// <summary>Adds a warning, unless the maximum number is reached.</summary>
@@ -26,7 +29,7 @@ internal sealed class DocumentErrors : List<string>
     /// <param name="isMisspelling">Returns whether the warning also belongs in <see cref="Misspellings"/>.</param>
     public void Warn(string kind, Func<string> text, Func<bool>? isMisspelling = null)
     {
-        if (!_kinds.Add(kind))
+        if (_kinds.Count == MaxKinds || !_kinds.Add(kind))
         {
             return;
         }

@@ -1,0 +1,21 @@
+using NomadNodes.Model;
+
+namespace NomadNodes.Tests.Model.Json;
+
+public sealed class DocumentErrorsTests
+{
+    [Fact]
+    public void SearchForMisspellings_GoesOnAfterTheLastWarning_ButHasABound()
+    {
+        var errors = new DocumentErrors();
+        var searches = 0;
+
+        foreach (var name in Enumerable.Range(1, 20_000).Select(number => $"name-{number}"))
+        {
+            errors.Warn(name, () => name, isMisspelling: () => ++searches == 500);
+        }
+
+        Assert.Equal(["name-500"], errors.Misspellings);
+        Assert.Equal(1000, searches);
+    }
+}
