@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.DependencyInjection;
+using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Tests.Hosts;
 
 namespace NomadNodes.Testing.Tests;
@@ -85,21 +86,42 @@ public sealed class DefaultAddressTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task PortOfTheServerOfExec_IsNotRefused()
+    public async Task DefaultClusterOfASharedServer_IsRefused()
     {
         Environment.SetEnvironmentVariable(ServerOfExec, DefaultAddress);
-        await using var nomad = await NomadServer.StartAsync();
+        var nomad = await NomadServer.StartAsync();
 
         nomad.RefuseInheritedAddress();
         await TryReadAsync();
 
-        await _agent.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 1);
+        await Assert.ThrowsAsync<NomadAssertionException>(() => nomad.DisposeAsync().AsTask());
+        await _agent.Requests.ShouldHaveAsync("GET", "/v1/nodes", count: 0);
+    }
+
+    [Theory]
+    [InlineData(DefaultAddress, null, true)]
+    [InlineData(DefaultAddress, "own", false)]
+    [InlineData("http://own.localhost:4646", null, false)]
+    public async Task AdditionalCluster_GetsOnlyTheRequestsThatNameIt(string address, string? header, bool isRefused)
+    {
+        using var shared = AddressGuard.For(new LinkTarget(new Uri(DefaultAddress)));
+        using var guard = AddressGuard.For(new LinkTarget(new Uri(DefaultAddress), Cluster: "own"));
+
+        guard.Enter();
+        await TryReadAsync(address, header);
+
+        Assert.Equal(isRefused, guard.Refusal is not null);
     }
 
     /// <summary>Goes on after a refusal, as a service that catches all exceptions does.</summary>
-    private async Task TryReadAsync(string address = DefaultAddress)
+    private async Task TryReadAsync(string address = DefaultAddress, string? cluster = null)
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false, ConnectCallback = ConnectToAgentAsync });
+        if (cluster is not null)
+        {
+            http.DefaultRequestHeaders.Add("X-Emulator-Cluster", cluster);
+        }
+
         await Record.ExceptionAsync(() => http.GetStringAsync($"{address}/v1/nodes"));
     }
 

@@ -42,10 +42,13 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
     /// <summary>Gets the first refusal, or null. The service can have caught it.</summary>
     public NomadAssertionException? Refusal => Volatile.Read(ref _refusal);
 
-    // The machines of a server with this port have further addresses on loopback.
-    private static bool IsDefaultPortOfATest =>
-        Endpoint.InVariable("NOMAD_EMULATOR_ADDR") is { IsLocalAgent: true }
-        || OpenServers.Any(server => Endpoint.Of(server.Value.Address).IsLocalAgent);
+    /// <summary>
+    /// Gets whether the default cluster at that port is one of the test's. That of a shared server is not, if the test has a separate
+    /// cluster there. The machines of a cluster have further addresses on loopback.
+    /// </summary>
+    private bool OwnsDefaultPort =>
+        // A service can outlive its server, which is then not among the open ones.
+        HasDefaultPort(target) || (target is { IsInProcess: true, Cluster: null } && OpenServers.Values.Any(HasDefaultPort));
 
     /// <summary>Creates the guard of a server. The other guards know of that server until this one is disposed.</summary>
     public static AddressGuard For(LinkTarget target)
@@ -66,7 +69,7 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
 
         // This replaces the guard of an earlier service, which can refuse the server of this one.
         Current.Value = this;
-        return !_inherited.IsEmpty || !IsDefaultPortOfATest;
+        return !_inherited.IsEmpty || !OwnsDefaultPort;
     }
 
     /// <summary>Guards the endpoints of a host that is already built. A web server gives its requests a new execution context.</summary>
@@ -102,27 +105,22 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
 
     private void EnterInRequestsOf(DiagnosticListener? application) => IncomingRequests.Enter(application, () => Enter());
 
+    private static bool HasDefaultPort(LinkTarget server) => server.Cluster is null && Endpoint.Of(server.Address).IsLocalAgent;
+
     private bool IsHarmless(Endpoint endpoint) =>
         endpoint == Endpoint.Of(target.Address)
         || endpoint == Endpoint.Of(target.PublicAddress)
         || endpoint == Endpoint.InVariable("NOMAD_EMULATOR_ADDR")
         || OpenServers.Any(server => server.Value.IsInProcess && Endpoint.Of(server.Value.Address) == endpoint);
 
-    private string? FindReasonToRefuse(Endpoint endpoint)
+    private string? FindReasonToRefuse(HttpRequestMessage request, Endpoint endpoint)
     {
         if (_inherited.ContainsKey(endpoint))
         {
             return InVariable;
         }
 
-        if (!endpoint.IsLocalAgent)
-        {
-            return null;
-        }
-
-        // A service can outlive its server, which is then not among the open ones.
-        var isOfATest = Endpoint.Of(target.Address).IsLocalAgent || IsDefaultPortOfATest;
-        return isOfATest ? null : DefaultAddress;
+        return endpoint.IsLocalAgent && !OwnsDefaultPort && !target.IsNamedBy(request) ? DefaultAddress : null;
     }
 
     private void Check(HttpRequestMessage request)
@@ -132,7 +130,7 @@ internal sealed class AddressGuard(LinkTarget target) : IDisposable
             return;
         }
 
-        if (FindReasonToRefuse(Endpoint.Of(address)) is { } reason)
+        if (FindReasonToRefuse(request, Endpoint.Of(address)) is { } reason)
         {
             var refusal = new NomadAssertionException(
                 $"{request.Method} {address.Scheme}://{address.Authority}{address.AbsolutePath} was refused. {reason} {Remedies}");

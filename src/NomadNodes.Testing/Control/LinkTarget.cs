@@ -70,6 +70,13 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
         return client;
     }
 
+    /// <summary>Gets whether a request names this additional cluster, by its host or its header, at the port of its server.</summary>
+    public bool IsNamedBy(HttpRequestMessage request) =>
+        Cluster is not null
+        && request.RequestUri?.Port == Address.Port
+        && (request.RequestUri.Host == PublicAddress.Host
+            || (request.Headers.TryGetValues(ClusterHeader, out var names) && names.Contains(Cluster)));
+
     /// <summary>Returns why a request got no response, and what the user can do.</summary>
     public string Explain(HttpRequestException error)
     {
