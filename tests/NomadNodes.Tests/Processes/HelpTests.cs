@@ -67,24 +67,22 @@ public sealed partial class HelpTests
     }
 
     [Fact]
-    public async Task HelpOfAgent_ListsTheKeysThatTheProgramReads()
+    public async Task HelpOfAgent_ListsTheKeysThatHaveAnEffect()
     {
         using var directory = new AgentDirectory();
 
         var (_, output, _) = await AgentProcess.RunAsync(directory, ["agent", "--help"]);
 
         var listed = ListedKeys(output).ToList();
-        Assert.All(listed, path => Assert.True(IsInSchema(path), $"The configuration has no key {string.Join('.', path)}."));
-        var read = ReadNames();
-        Assert.All(listed, path => Assert.Contains(path[^1], read));
+        using var effects = new ConfigEffects();
+        Assert.All(listed, path => Assert.True(effects.HasEffect(path), $"The key {string.Join('.', path)} has no effect."));
         string[] blocks = ["server", "client", "limits", "telemetry", "tls"];
         var unlisted =
             from block in blocks
             from key in ConfigSchema.Root.FindOrNull(block)!.Block!.Keys
-            where read.Contains(key.Name) && !listed.Any(path => path.SequenceEqual([block, key.Name]))
+            where !listed.Any(path => path.SequenceEqual([block, key.Name])) && effects.HasEffect([block, key.Name])
             select $"{block}.{key.Name}";
-        // The program only validates these keys.
-        Assert.Equal(["server.data_dir", "client.state_dir", "client.alloc_dir", "client.alloc_mounts_dir", "tls.rpc"], unlisted);
+        Assert.Empty(unlisted);
     }
 
     /// <summary>A word with a colon names the block of the keys after it.</summary>
@@ -105,30 +103,8 @@ public sealed partial class HelpTests
         }
     }
 
-    private static bool IsInSchema(string[] path)
-    {
-        var block = path.Length == 1 ? ConfigSchema.Root : ConfigSchema.Root.FindOrNull(path[0])?.Block;
-        return block?.FindOrNull(path[^1]) is not null;
-    }
-
-    /// <summary>Gets the names in the files that turn a configuration into settings.</summary>
-    private static HashSet<string> ReadNames()
-    {
-        string[] files =
-        [
-            Repository.PathOf("src", "NomadNodes.Agent", "Nomad", "AgentPlan.cs"),
-            Repository.PathOf("src", "NomadNodes.Agent", "Nomad", "PlanClient.cs"),
-            Repository.PathOf("src", "NomadNodes.Agent", "Nomad", "PlanSettings.cs"),
-            Repository.PathOf("src", "NomadNodes", "Settings", "AgentFileSettings.cs"),
-        ];
-        return [.. files.SelectMany(file => QuotedName().Matches(File.ReadAllText(file))).Select(name => name.Groups[1].Value)];
-    }
-
     [GeneratedRegex(@"\(.*?\)")]
     private static partial Regex Remark();
-
-    [GeneratedRegex("\"([a-z_]+)\"")]
-    private static partial Regex QuotedName();
 
     [GeneratedRegex(@"(?<= )-[a-z][a-z-]*")]
     private static partial Regex Flag();

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using NomadNodes.Model;
 using NomadNodes.Tests.Model;
 
@@ -144,20 +145,17 @@ public sealed class JobCanonicalTests
     [Theory]
     [MemberData(nameof(TaskMembers))]
     public void Of_MakesTheMemberOfATask(string name, string sent, string stored) =>
-        Assert.Contains($"\"{name}\":{stored},", Written.Of(SentJobs.CanonicalTask($"\"{name}\":{sent}")), StringComparison.Ordinal);
+        Assert.Equal(stored, MemberOf(Written.Of(SentJobs.CanonicalTask($"\"{name}\":{sent}")), name));
 
     [Theory]
     [MemberData(nameof(GroupMembers))]
     public void Of_MakesTheMemberOfAGroup(string name, string sent, string stored) =>
-        Assert.Contains($"\"{name}\":{stored},", Written.Of(SentJobs.CanonicalGroup($"\"{name}\":{sent}")), StringComparison.Ordinal);
+        Assert.Equal(stored, MemberOf(Written.Of(SentJobs.CanonicalGroup($"\"{name}\":{sent}")), name));
 
     [Theory]
     [MemberData(nameof(JobMembers))]
     public void Of_MakesTheMemberOfAJob(string name, string sent, string stored) =>
-        Assert.Contains(
-            $"\"{name}\":{stored},",
-            Written.Of(SentJobs.Canonical(SentJobs.Simple($"\"{name}\":{sent}"))),
-            StringComparison.Ordinal);
+        Assert.Equal(stored, MemberOf(Written.Of(SentJobs.Canonical(SentJobs.Simple($"\"{name}\":{sent}"))), name));
 
     [Fact]
     public void Of_GivesBackTheJob_ThatIsReadAndSentAgain()
@@ -178,4 +176,6 @@ public sealed class JobCanonicalTests
         Assert.Equal(("eu", "team", JobType.Service), (job.Region, job.Namespace, job.Type));
         Assert.Equal(5 * GoDuration.Second, job.TaskGroups![0].Tasks![0].KillTimeout);
     }
+
+    private static string MemberOf(string json, string name) => JsonElement.Parse(json).GetProperty(name).GetRawText();
 }
