@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
+using NomadNodes.Settings;
 
 namespace NomadNodes.Testing.Tests;
 
@@ -9,6 +10,33 @@ public sealed class LogOptionTests : IDisposable
     private static readonly AsyncLocal<ConcurrentQueue<string>> Output = new();
 
     private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("nomadnodes-test-");
+
+    [Fact]
+    public async Task Log_GetsALineForEachRequest()
+    {
+        var lines = new List<string>();
+        await using (var nomad = await NomadServer.StartAsync(o => o.Log = lines.Add))
+        {
+            using var client = nomad.CreateClient();
+            await client.GetStringAsync(new Uri("/v1/regions", UriKind.Relative));
+        }
+
+        Assert.Contains(lines, line => line.Contains("GET /v1/regions 200", StringComparison.Ordinal));
+        Assert.DoesNotContain(lines, line => line.Contains('\n', StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Log_GetsNothingBelowItsLevel()
+    {
+        var lines = new List<string>();
+        await using (var nomad = await NomadServer.StartAsync(o => (o.Log, o.LogLevel) = (lines.Add, LogDetail.Error)))
+        {
+            using var client = nomad.CreateClient();
+            await client.GetStringAsync(new Uri("/v1/regions", UriKind.Relative));
+        }
+
+        Assert.Empty(lines);
+    }
 
     [Fact]
     public async Task Lines_ReachTheTestThatStartedTheServer_AlsoAfterARestartAndFromAnotherCluster()
