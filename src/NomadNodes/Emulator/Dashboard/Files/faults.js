@@ -67,6 +67,7 @@ customElements.define("nn-faults", class extends HTMLElement {
         <label>Delay <input name="Delay" placeholder="none" size="6" title="A duration such as 500ms or 2s"></label>
         <label>Times <input name="Count" type="number" min="1" placeholder="always"></label>
         <button class="primary">Add fault</button>
+        <p class="hint">The dashboard's own requests bypass the rules. To try a rule, use your client or curl.</p>
       </form><div class="rules"></div>`;
     const form = /** @type {HTMLFormElement} */ (this.querySelector("form"));
     onAddress(() => {

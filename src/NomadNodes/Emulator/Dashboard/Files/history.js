@@ -173,8 +173,15 @@ function drainChart(all) {
       <svg height="12" aria-hidden="true"><rect class="${span.outcome}" x="${percent(span.start - start)}%"
         width="${percent(span.end - span.start) + 1}%" height="12" rx="3"/></svg>
       <small>${outcomeText(span)}</small></li>`)}
-      <li aria-hidden="true"><span></span><small class="axis"><time>${dateText(new Date(start)).slice(11)}</time><time>${
-        dateText(new Date(end)).slice(11)}</time></small></li></ul></section>`;
+      <li aria-hidden="true"><span></span><small class="axis">${
+        axisLabels(start, end).map(label => html`<time>${label}</time>`)}</small></li></ul></section>`;
+}
+
+/** The times, with their dates if those differ. @param {number} start @param {number} end @returns {string[]} */
+function axisLabels(start, end) {
+  const labels = [start, end].map(time => dateText(new Date(time)));
+  const [[startDate, startTime], [endDate, endTime]] = labels.map(label => label.split(" "));
+  return startDate === endDate ? [startTime, endTime] : labels;
 }
 
 /**

@@ -20,7 +20,7 @@ customElements.define("nn-requests", class extends HTMLElement {
   connectedCallback() {
     this.innerHTML = `
       <div class="toolbar"><input type="search" placeholder="Find: PUT, /drain, 404, waiting" aria-label="Find requests">
-        <button data-do="pause" aria-pressed="false" title="Keep the list as it is">Freeze list</button><button data-do="clear">Clear…</button></div>
+        <button data-do="pause" aria-pressed="false" title="Keep the list as it is">Freeze list</button><button data-do="clear">Clear…</button><span class="frozen hint"></span></div>
       <div class="unknown"></div><div class="rows"></div>`;
     const search = /** @type {HTMLInputElement} */ (this.querySelector("input"));
     search.addEventListener("input", () => set({ request: search.value }, undefined, true));
@@ -28,7 +28,7 @@ customElements.define("nn-requests", class extends HTMLElement {
       showValue(search, "request");
       this.#show();
     });
-    on(["requests", "connection"], () => !this.#frozen && this.#show());
+    on(["requests", "connection"], () => this.#frozen ? this.#showFrozen() : this.#show());
     setInterval(() => !this.#frozen && !this.hidden && [...model.requests.values()].some(isWaiting) && this.#show(), 1000);
     this.addEventListener("click", async ({ target }) => {
       const button = target instanceof Element ? target.closest("button") : null;
@@ -59,7 +59,14 @@ customElements.define("nn-requests", class extends HTMLElement {
     }
   }
 
+  #showFrozen() {
+    const known = new Set(this.#entries.map(entry => entry.Sequence));
+    const newer = [...model.requests.keys()].filter(sequence => !known.has(sequence)).length;
+    render(/** @type {Element} */ (this.querySelector(".frozen")), html`${newer > 0 && `${plural(newer, "newer request")} not shown.`}`);
+  }
+
   #show() {
+    this.#showFrozen();
     const words = get("request").toLowerCase().split(/\s+/).filter(Boolean);
     const fits = (/** @type {Request} */ entry) => words.every(word => `${entry.Method} ${entry.Target} ${targetText(entry.Target)} ${entry.Status ?? "waiting"} ${entry.Fault} ${entry.Condition} ${entry.Error}`.toLowerCase().includes(word));
     const rows = this.#entries.filter(fits).sort((a, b) => b.Sequence - a.Sequence);
@@ -67,8 +74,11 @@ customElements.define("nn-requests", class extends HTMLElement {
     render(/** @type {Element} */ (this.querySelector(".unknown")), html`${unknown.length > 0 && html`
       <section class="card warning"><h2>Clients requested paths that this server does not have</h2>
         <ul>${unknown.slice(0, mostRows).map(([path, entries]) => html`<li><code>${path}</code> <small>${plural(entries.length, "time")}</small></li>`)}</ul></section>`}`);
+    const none = this.#frozen
+      ? html`<b>The list is frozen</b><p>Click “Freeze list” again to see new requests.</p>`
+      : html`<b>No requests yet</b><p>Point a client at <code>${clientAddress}</code></p>`;
     render(/** @type {Element} */ (this.querySelector(".rows")), rows.length === 0
-      ? html`<div class="empty">${words.length > 0 ? html`<b>No request matches</b>` : html`<b>No requests yet</b><p>Point a client at <code>${clientAddress}</code></p>`}</div>`
+      ? html`<div class="empty">${words.length > 0 ? html`<b>No request matches</b>` : none}</div>`
       : html`<table class="card"><thead><tr><th class="number">#</th><th>Arrived</th><th>Method</th><th class="wide">Path</th><th>Status</th><th class="number">Duration</th><td></td></tr></thead><tbody>${rows.slice(0, mostRows).map(row)}</tbody></table>
         ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "older request")} not shown.</p>`}`);
   }
