@@ -12,6 +12,7 @@ import "./warnings.js";
 import "./faults.js";
 import "./jobs.js";
 import "./state.js";
+import "./locked.js";
 import "./messages.js";
 import "./json-links.js";
 import "./double-clicks.js";

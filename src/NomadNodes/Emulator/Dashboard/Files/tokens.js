@@ -5,7 +5,7 @@ import { ask } from "./dialog.js";
 import { html } from "./html.js";
 
 export const aclHeader = "X-Nomad-Token";
-const controlHeader = "X-Emulator-Token";
+export const controlHeader = "X-Emulator-Token";
 export const tokenHeaders = [controlHeader, aclHeader];
 
 /** @param {string} path @returns {string} */
