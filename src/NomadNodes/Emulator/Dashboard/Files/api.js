@@ -98,6 +98,7 @@ export async function act(method, path, body, bodyToRepeat = () => body) {
 /**
  * Carries out the same action for many nodes, a few at a time, and shows one message.
  * @template {{Name: string}} T @param {T[]} nodes @param {(node: T) => [method: string, path: string, body?: unknown]} requestOf
+ * @returns {Promise<boolean>} False if it failed for each node, so that the user can repeat it as a whole.
  */
 export async function actOnAll(nodes, requestOf) {
   const waiting = [...nodes];
@@ -116,10 +117,11 @@ export async function actOnAll(nodes, requestOf) {
   const commandsOf = (/** @type {T[]} */ some) => some.map(node => curl(...requestOf(node)));
   const succeeded = nodes.filter(node => !errors.has(node));
   if (succeeded.length > 0) announce(commandsOf(succeeded));
-  if (errors.size === 0) return;
+  if (errors.size === 0) return true;
   const failed = [...errors.keys()];
   const reasons = [...Map.groupBy(failed, node => errors.get(node))].map(([text, some]) => `${listText(some.map(node => node.Name), 10)}: ${text}`);
   announce(commandsOf(failed), new Error(`Succeeded for ${succeeded.length.toLocaleString("en")} of ${plural(nodes.length, "node")}. Failed for ${listText(reasons, 5)}`));
+  return succeeded.length > 0;
 }
 
 /** Shows the commands of an action, and its error or warnings. @param {string[]} commands @param {unknown} [error] @param {string[]} [warnings] */

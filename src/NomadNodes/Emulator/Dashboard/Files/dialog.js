@@ -49,7 +49,7 @@ export function ask(title, fields, submit, run) {
 
     event.preventDefault();
     const alert = /** @type {Element} */ (dialog.querySelector("[role=alert]"));
-    const showError = (/** @type {Event} */ action) => alert.textContent = /** @type {CustomEvent} */ (action).detail.error;
+    const showError = (/** @type {Event} */ action) => alert.textContent = withLabels(form, /** @type {CustomEvent} */ (action).detail.error);
     document.addEventListener("action", showError);
     alert.textContent = "";
     setRunning(true);
@@ -60,6 +60,18 @@ export function ask(title, fields, submit, run) {
     else button.scrollIntoView({ block: "nearest" });
   });
   return new Promise(done => dialog.addEventListener("close", () => done(result), { once: true }));
+}
+
+/**
+ * An error of the control API begins with a field of its JSON, such as Nodes[0].NodePool. The user knows that field by its label.
+ * @param {HTMLFormElement} form @param {string} error @returns {string}
+ */
+function withLabels(form, error) {
+  return error.replace(/(?<=^|\.\)? )(?:\w*\[\d+\]\.)?(\w+)(?=: )/g, (field, name) => {
+    const label = form.querySelector(`label:has([name="${name}"])`)?.firstChild?.nodeValue;
+    // An explanation can follow the label.
+    return label?.split(/[;,]/)[0].trim() || field;
+  });
 }
 
 /**

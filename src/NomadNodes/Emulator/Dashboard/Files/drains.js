@@ -63,10 +63,11 @@ customElements.define("nn-drains", class extends HTMLElement {
 
 /** @param {string} title @param {Drain[]} drains */
 async function stop(title, drains) {
-  if (!await confirm(title, `Stops ${plural(drains.length, "drain")}, and makes ${plural(drains.length, "node")} eligible: ${namesOf(drains)}.`, "Stop")) return;
-  // The request would also make a node eligible whose drain has completed since the question.
-  const open = new Set(model.drains.map(drain => drain.ID));
-  await actOnAll(drains.filter(drain => open.has(drain.ID)), ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]);
+  await confirm(title, `Stops ${plural(drains.length, "drain")}, and makes ${plural(drains.length, "node")} eligible: ${namesOf(drains)}.`, "Stop", () => {
+    // The request would also make a node eligible whose drain has completed since the question.
+    const open = new Set(model.drains.map(drain => drain.ID));
+    return actOnAll(drains.filter(drain => open.has(drain.ID)), ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }]);
+  });
 }
 
 /** @param {Drain} drain */

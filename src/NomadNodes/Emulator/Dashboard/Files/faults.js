@@ -5,7 +5,7 @@ import { get, onAddress, panel, set } from "./address.js";
 import { confirm } from "./dialog.js";
 import { model, on } from "./feed.js";
 import { html, render } from "./html.js";
-import { goDuration, listText, plural } from "./text.js";
+import { goDuration, highestCount, listText, plural } from "./text.js";
 
 const effects = /** @type {Record<string, (form: Record<string, string>) => object>} */ ({
   status: form => ({ Status: Number(form.Status) }),
@@ -65,7 +65,7 @@ customElements.define("nn-faults", class extends HTMLElement {
           <option value="truncate">cut off after 100 bytes</option><option value="none">as usual</option></select></label>
         <label class="status">Status <input name="Status" type="number" min="200" max="599" value="503" required></label>
         <label>Delay <input name="Delay" placeholder="none" size="6" title="A duration such as 500ms or 2s"></label>
-        <label>Times <input name="Count" type="number" min="1" placeholder="always"></label>
+        <label>Times <input name="Count" type="number" min="1" max="${highestCount}" placeholder="always"></label>
         <button class="primary">Add fault</button>
         <p class="hint">The dashboard's own requests bypass the rules. To try a rule, use your client or curl.</p>
       </form><div class="rules"></div>`;

@@ -43,7 +43,7 @@ function readFilter() {
   return node => wanted.every(([facet, value]) => node[facet] === value) && isFound(node);
 }
 
-/** The actions on selected nodes. Each is offered while it changes one of them. @type {Record<string, {text: string, fits: (node: FeedNode) => boolean, asks?: (nodes: FeedNode[]) => Promise<boolean>, of: (node: FeedNode) => [string, string, unknown?]}>} */
+/** The actions on selected nodes. Each is offered while it changes one of them. @type {Record<string, {text: string, fits: (node: FeedNode) => boolean, asks?: (nodes: FeedNode[], send: () => Promise<unknown>) => Promise<unknown>, of: (node: FeedNode) => [string, string, unknown?]}>} */
 const actions = {
   stop: { text: "Stop drain, make eligible", fits: node => node.State === "draining", of: ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, { DrainSpec: null, MarkEligible: true }] },
   ineligible: { text: "Make ineligible", fits: node => node.State === "ready", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "ineligible" }] },
@@ -294,7 +294,8 @@ customElements.define("nn-fleet", class extends HTMLElement {
   /** @param {typeof actions[string]} action */
   async #act({ fits, asks, of }) {
     const nodes = this.#selectedNodes.filter(fits);
-    if (!asks || await asks(nodes)) await actOnAll(nodes, of);
+    const send = () => actOnAll(nodes, of);
+    await (asks ? asks(nodes, send) : send());
   }
 
   /** @param {string} what */
@@ -306,11 +307,7 @@ customElements.define("nn-fleet", class extends HTMLElement {
       case "none": this.#selected.clear(); this.#layOut(); break;
       case "clear": set(noFilter); break;
       case "rehearse": await rehearse(selected.length > 0 ? { Nodes: selected } : { Filter: expression() }); break;
-      case "drain": {
-        const body = await askDrain(selected);
-        if (body) await actOnAll(selected, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, body]);
-        break;
-      }
+      case "drain": await askDrain(selected, body => actOnAll(selected, ({ ID }) => ["PUT", `/v1/node/${ID}/drain`, body])); break;
       case "add": {
         const pool = await addNodes(get("NodePool") || "default");
         // No filter may hide the new nodes.

@@ -10,6 +10,8 @@ import { goDuration, nanoseconds, plural } from "./text.js";
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
 
 const durationPattern = "(\\d+(\\.\\d+)? *(ms|d|h|m|s) *)*";
+// Nomad reads a deadline as nanoseconds in 64 bits.
+const mostDays = 106_751;
 
 /** @param {string} pool The pool that the form proposes. @returns {Promise<string | null>} The pool of the new nodes. */
 export async function addNodes(pool) {
@@ -32,23 +34,32 @@ export async function addNodes(pool) {
   });
 }
 
-/** @param {FeedNode[]} nodes @returns {Promise<object | null>} The body of the drain request. */
-export async function askDrain(nodes) {
-  const form = await ask(`Drain ${titleOf(nodes)}`, html`<p>Drains ${namesOf(nodes)}, with ${allocationsOn(nodes)}.</p>
+/** @param {FeedNode[]} nodes @param {(body: object) => Promise<unknown>} send Sends the drain request. @returns {Promise<void>} */
+export async function askDrain(nodes, send) {
+  await ask(`Drain ${titleOf(nodes)}`, html`<p>Drains ${namesOf(nodes)}, with ${allocationsOn(nodes)}.</p>
     <label>Deadline <input name="Deadline" value="1h" pattern="${durationPattern}" placeholder="none"
       title="A duration such as 30m or 1h30m; empty for no deadline" autofocus></label>
-    <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Drain");
-  return form && { DrainSpec: { Deadline: nanoseconds(goDuration(form.Deadline)) ?? 0, IgnoreSystemJobs: "IgnoreSystemJobs" in form } };
+    <label class="check"><input type="checkbox" name="IgnoreSystemJobs" value="true"> Leave system jobs running</label>`, "Drain", async form => {
+    const Deadline = nanoseconds(goDuration(form.Deadline)) ?? 0;
+    if (Deadline > mostDays * 86_400e9) throw new Error(`Deadline: ${form.Deadline} is too long. Use at most ${mostDays}d, or leave it empty.`);
+    return send({ DrainSpec: { Deadline, IgnoreSystemJobs: "IgnoreSystemJobs" in form } });
+  });
 }
 
-/** @param {FeedNode[]} nodes @returns {Promise<{JoinAfter?: string, ReadyAfter?: string} | null>} The body of the reboot call. */
-export async function askReboot(nodes) {
-  const form = await ask(`Reboot ${titleOf(nodes)}`, html`
+/** @param {string} id @param {FeedNode[]} nodes The node, unless it has gone. @returns {Promise<void>} */
+export async function reboot(id, nodes) {
+  await ask(`Reboot ${titleOf(nodes)}`, html`
     <p>Ends the tasks of ${allocationsOn(nodes)}. A machine that is off for longer than its heartbeat's TTL loses its allocations.</p>
     <label>Join after ${durationInput("JoinAfter", "90s")}</label>
-    <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Reboot");
-  return form && { JoinAfter: goDuration(form.JoinAfter) || "0s", ReadyAfter: goDuration(form.ReadyAfter) || undefined };
+    <label>Ready after ${durationInput("ReadyAfter")}</label>`, "Reboot", form => act("PUT", `/_emulator/node/${id}/reboot`, {
+    JoinAfter: goDuration(form.JoinAfter) || "0s", ReadyAfter: goDuration(form.ReadyAfter) || undefined, ByService: false,
+  }));
 }
+
+/** @param {string} id @param {FeedNode[]} nodes The node, unless it has gone. @returns {Promise<unknown>} Null if the user cancels. */
+export const addEvent = (id, nodes) => ask(`Add an event to ${titleOf(nodes)}`, html`
+  <label>Message <input name="Message" required autofocus></label>
+  <label>Subsystem <input name="Subsystem" value="Driver"></label>`, "Add", form => act("PUT", `/_emulator/node/${id}/events`, [form]));
 
 /** @type {Record<string, {Healthy: boolean, Detected: boolean}>} */
 const driverStates = {
@@ -100,8 +111,8 @@ const allocationsOn = nodes => plural(nodes.reduce((sum, node) => sum + node.All
 /** @param {FeedNode[]} nodes @returns {string} */
 const removalText = nodes => `Removes ${plural(nodes.length, "node")} with ${allocationsOn(nodes)} from the cluster: ${namesOf(nodes)}.`;
 
-/** @param {FeedNode[]} nodes @returns {Promise<boolean>} */
-export const confirmRemoval = nodes => confirm(`Remove ${titleOf(nodes)}`, removalText(nodes), "Remove");
+/** @param {FeedNode[]} nodes @param {() => Promise<unknown>} send @returns {Promise<unknown>} */
+export const confirmRemoval = (nodes, send) => confirm(`Remove ${titleOf(nodes)}`, removalText(nodes), "Remove", send);
 
 /** @param {string} id @param {FeedNode[]} nodes The node, unless it has gone. @returns {Promise<unknown>} Null if the user cancels. */
 export const purge = (id, nodes) => ask(`Purge ${titleOf(nodes)}`, html`<p class="loss">${removalText(nodes)}</p>
@@ -109,9 +120,13 @@ export const purge = (id, nodes) => ask(`Purge ${titleOf(nodes)}`, html`<p class
     <label class="check"><input type="checkbox" name="Remove" value="true"> Remove the machine too, so that the node stays away</label>`}`,
 "Purge", form => form.Remove ? act("DELETE", `/_emulator/node/${id}`) : act("PUT", `/v1/node/${id}/purge`));
 
-/** Asks only if allocations are lost: a node itself can be set ready again. @param {FeedNode[]} nodes @returns {Promise<boolean>} */
-export const confirmDown = async nodes => nodes.every(node => node.Allocs === 0)
-  || confirm(`Take down ${titleOf(nodes)}`, `The cluster loses ${allocationsOn(nodes)} on ${namesOf(nodes)}.`, "Take down");
+/**
+ * Asks only if allocations are lost: a node itself can be set ready again.
+ * @param {FeedNode[]} nodes @param {() => Promise<unknown>} send @returns {Promise<unknown>}
+ */
+export const confirmDown = (nodes, send) => nodes.every(node => node.Allocs === 0)
+  ? send()
+  : confirm(`Take down ${titleOf(nodes)}`, `The cluster loses ${allocationsOn(nodes)} on ${namesOf(nodes)}.`, "Take down", send);
 
 /** @param {string} id A draining node. @returns {Promise<void>} */
 export async function forceDrain(id) {

@@ -1,6 +1,9 @@
 // @ts-check
 // Numbers, names, times, durations and queries as people read and write them.
 
+/** The highest count that the server reads. */
+export const highestCount = 2 ** 31 - 1;
+
 /** @param {number} count @param {string} one @param {string} [many] */
 export const plural = (count, one, many = `${one}s`) => `${count.toLocaleString("en")} ${count === 1 ? one : many}`;
 
