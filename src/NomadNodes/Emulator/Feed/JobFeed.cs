@@ -76,6 +76,7 @@ internal sealed class JobFeed
     private static FeedJob Describe(Snapshot state, Job job, IReadOnlyList<string> waitsFor)
     {
         var summary = state.JobSummaries.Find(new JobKey(job.Namespace, job.ID))?.Record.Summary;
+        summary = summary is null ? null : WithoutReplaced(state, job, summary);
         var groups = summary?.Values.ToList() ?? [];
         var runsOnEveryNode = JobType.RunsOnEveryNode(job.Type);
         return new FeedJob(
@@ -92,6 +93,25 @@ internal sealed class JobFeed
             job.NodePool,
             CountMissing(state, job, summary),
             waitsFor);
+    }
+
+    /// <summary>The summary counts both an allocation that is still stopping and its replacement. This leaves out the first.</summary>
+    private static Dictionary<string, TaskGroupSummary> WithoutReplaced(
+        Snapshot state, Job job, IReadOnlyDictionary<string, TaskGroupSummary> summary)
+    {
+        // A replacement has the name of the allocation before it. A system job has that name on each node.
+        (string Name, string Node) PlaceOf(Allocation alloc) => (alloc.Name, JobType.RunsOnEveryNode(job.Type) ? alloc.NodeID : "");
+
+        var allocs = state.AllocsOfJob(new JobKey(job.Namespace, job.ID));
+        var stopping = allocs.Where(alloc => alloc is { IsServerTerminal: true, ClientStatus: AllocClientStatus.Running }).ToList();
+        var taken = stopping.Count == 0 ? [] : allocs.Where(alloc => !alloc.IsTerminal).Select(PlaceOf).ToHashSet();
+        return summary.ToDictionary(group => group.Key, group =>
+        {
+            var ofGroup = stopping.FindAll(alloc => alloc.TaskGroup == group.Key);
+            var placed = ofGroup.Count(alloc => taken.Contains(PlaceOf(alloc)));
+            var replaced = Math.Min(ofGroup.Count, placed + group.Value.Queued);
+            return group.Value with { Running = Math.Max(0, group.Value.Running - replaced) };
+        });
     }
 
     private static long CountMissing(Snapshot state, Job job, IReadOnlyDictionary<string, TaskGroupSummary>? summary)

@@ -172,6 +172,25 @@ public sealed class FeedTests : ServerTest
         await feed.ReadAsync(line => line.TryGetProperty("Jobs", out var jobs) && jobs[0].GetProperty("WaitsFor").GetArrayLength() == 0);
     }
 
+    [Theory]
+    [InlineData("system", "0s")]
+    [InlineData("service", "1s")]
+    public async Task Job_CountsAStoppingAllocationAndItsReplacementOnce(string type, string untilReplaced)
+    {
+        await AddNodeAsync(TestServer.NodeId);
+        await RunJobAsync("web", type, count: 1);
+        await Server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": {"Deadline": -1}}""");
+        await AdvanceAsync("0s");
+        await Server.SendOkAsync("PUT", $"/v1/node/{TestServer.NodeId}/drain", """{"DrainSpec": null, "MarkEligible": true}""");
+        await AdvanceAsync(untilReplaced);
+
+        var job = Row(await ReadEverythingAsync(), "Jobs", "ID", "web");
+
+        var allocs = (await Server.SendOkAsync("GET", "/v1/job/web/allocations")).EnumerateArray();
+        Assert.Equal(["pending", "running"], allocs.Select(alloc => alloc.GetProperty("ClientStatus").GetString()).Order());
+        Assert.Equal((0, 1), (job.GetProperty("Running").GetInt32(), job.GetProperty("Missing").GetInt32()));
+    }
+
     [Fact]
     public async Task BatchJob_DoesNotMissWhatHasCompleted()
     {
