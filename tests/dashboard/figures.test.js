@@ -177,3 +177,75 @@ test("the errors of a stopped server go when it is back", async t => {
   await errors.first().waitFor({ state: "detached" });
   await page.getByRole("complementary", { name: "Node" }).getByText("Datacenter", { exact: true }).waitFor();
 });
+
+withPage("History shows the newest of equal shortages, and counts those that it leaves out", async (page, server) => {
+  const advance = By => server.send("POST", "/_emulator/clock/advance", { By });
+  await runWeb(server);
+  for (const Count of [3, 4, 5, 6, 7]) {
+    await server.send("POST", "/v1/job/web/scale", { Count, Target: { Group: "g" } });
+    await advance("1m");
+  }
+  await visit(page, server, "history");
+
+  await worstTimes(page).getByText("1 further time not shown.").waitFor();
+  // The fewest ran in the oldest one, so it stays too.
+  const scalings = (await worstTimes(page).innerText()).match(/\d to \d/g);
+  assert.deepEqual(scalings, ["6 to 7", "5 to 6", "4 to 5", "2 to 3"]);
+});
+
+test("History has a scaling that lasts as long as the shortages of earlier drains", async () => {
+  // With the quick clients of a real clock, each of these shortages takes the same time.
+  const server = await start({ clock: "real" });
+  const { page, close } = await open();
+  try {
+    await server.send("PUT", "/_emulator/clock", { Mode: "manual" });
+    for (const { ID, Name } of await server.send("GET", "/v1/nodes")) {
+      if (["nomad-4", "nomad-5"].includes(Name)) await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+    }
+    await server.send("POST", "/_emulator/clock/advance", { By: "10m" });
+    await server.send("POST", "/v1/job/webapp/scale", { Count: 12, Target: { Group: "webapp" } });
+    await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+    await visit(page, server, "history");
+
+    await worstTimes(page).getByRole("row").first().getByText("scaled from 9 to 12").waitFor();
+  } finally {
+    await close();
+    await server.stop();
+  }
+});
+
+withPage("a shortage names the present count", async (page, server) => {
+  const Job = await server.send("GET", "/v1/job/webapp");
+  for (const Count of [500, 900]) {
+    await server.send("PUT", "/v1/jobs", { Job: { ...Job, TaskGroups: [{ ...Job.TaskGroups[0], Count }] } });
+    await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  }
+  await visit(page, server, "history");
+
+  await worstTimes(page).getByText("scaled from 9 to 500, later scaled to 900").waitFor();
+});
+
+withPage("an allocation that stops and its queued replacement count once", async (page, server) => {
+  const { ID } = (await server.send("GET", "/v1/nodes")).find(node => node.Name === "metal-1");
+  for (const body of [{ DrainSpec: { Deadline: 3600e9 } }, { DrainSpec: null, MarkEligible: true }]) {
+    await server.send("PUT", `/v1/node/${ID}/drain`, body);
+    await server.send("POST", "/_emulator/clock/advance", { By: "0s" });
+  }
+  await visit(page, server, "jobs");
+
+  assert.equal(await main(page).getByRole("row", { name: "node-exporter" }).locator(".measure").innerText(), "1 of 2");
+});
+
+withPage("the axis of the drains has dates if it spans a day", async (page, server) => {
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  await drainPool(server, 0);
+  await tab(page, "History");
+  const labels = main(page).locator(".axis time");
+  await labels.first().getByText(/^\d\d:\d\d:\d\d$/).waitFor();
+
+  await server.send("POST", "/_emulator/clock/advance", { By: "24h" });
+
+  await labels.first().getByText(/^\d{4}-/).waitFor();
+  const [start, end] = (await labels.allInnerTexts()).map(text => Date.parse(`${text}Z`));
+  assert.equal(end - start, 24 * 3600_000);
+});

@@ -176,6 +176,9 @@ internal sealed record GroupView(
 
     /// <summary>The three longest times in which fewer ran than should, longest first, and then the deepest if it is another.</summary>
     public IReadOnlyList<Shortage> Shortages => Worst.ToView();
+
+    /// <summary>The number of such times that Shortages leaves out. Of equal ones, it keeps the newest.</summary>
+    public int DroppedShortages => Worst.Dropped;
 }
 
 /// <summary>The first time at which the fewest allocations of a group ran.</summary>

@@ -61,6 +61,11 @@ internal sealed class GroupShortages(GroupKey key)
             _open = _open with { Lowest = running, Count = count };
         }
 
+        if (count != _open.LastCount)
+        {
+            _open = _open with { LastCount = count };
+        }
+
         if (scaling is not null && _open.Scaling is null)
         {
             _open = _open with { Scaling = scaling };

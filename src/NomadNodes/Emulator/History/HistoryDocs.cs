@@ -7,7 +7,7 @@ namespace NomadNodes.Emulator.History;
 internal static class HistoryDocs
 {
     private static readonly ResponseDoc History = ControlDocs.Response("The history.", new Example(
-        """{"MostDraining": 1, "MostDrainingByPool": {"default": 1}, "MostDrainingByDatacenter": {"dc1": 1}, "SinceIndex": 7, "Since": "2026-01-01T00:00:00+00:00", "Peaks": [{"NodePool": null, "Datacenter": null, "Count": 1, "Index": 22, "Time": "2026-01-01T00:00:01+00:00", "Drains": []}], "Groups": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Count": 3, "Running": 3, "Lowest": 2, "LowestAt": {"Index": 25, "Time": "2026-01-01T00:00:02+00:00", "Node": "nomad-4", "Drains": [], "Causes": []}, "TimeBelow": "500ms", "Shortages": [{"Index": 25, "Start": "2026-01-01T00:00:02+00:00", "Lowest": 2, "Count": 3, "Duration": "500ms", "Causes": [], "Scaling": null, "Unplaced": null}]}], "DroppedGroups": 0, "Changes": [{"Index": 22, "Time": "2026-01-01T00:00:01+00:00", "Kind": "node", "ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Change": "drain-started", "Request": {"Sequence": 1, "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain"}}], "Dropped": 0}""",
+        """{"MostDraining": 1, "MostDrainingByPool": {"default": 1}, "MostDrainingByDatacenter": {"dc1": 1}, "SinceIndex": 7, "Since": "2026-01-01T00:00:00+00:00", "Peaks": [{"NodePool": null, "Datacenter": null, "Count": 1, "Index": 22, "Time": "2026-01-01T00:00:01+00:00", "Drains": []}], "Groups": [{"Namespace": "default", "JobID": "web", "TaskGroup": "g", "Count": 3, "Running": 3, "Lowest": 2, "LowestAt": {"Index": 25, "Time": "2026-01-01T00:00:02+00:00", "Node": "nomad-4", "Drains": [], "Causes": []}, "TimeBelow": "500ms", "Shortages": [{"Index": 25, "Start": "2026-01-01T00:00:02+00:00", "Lowest": 2, "Count": 3, "LastCount": 3, "Duration": "500ms", "Causes": [], "Scaling": null, "Unplaced": null}], "DroppedShortages": 0}], "DroppedGroups": 0, "Changes": [{"Index": 22, "Time": "2026-01-01T00:00:01+00:00", "Kind": "node", "ID": "f7476465-4d6e-c0de-26d0-e383c49be941", "Name": "nomad-4", "Change": "drain-started", "Request": {"Sequence": 1, "Method": "PUT", "Path": "/v1/node/f7476465-4d6e-c0de-26d0-e383c49be941/drain"}}], "Dropped": 0}""",
         typeof(HistoryView)));
 
     public static readonly EndpointDoc Read = ControlDocs.Call(
@@ -25,8 +25,9 @@ internal static class HistoryDocs
 
             * `Count` is the count of the group. For batch and system jobs, it is the number of allocations that have not finished.
               That includes lost batch work that waits for its replacement.
-            * `TimeBelow` is how long the group had fewer running allocations than `Count`. `Shortages` has the worst such times.
-              If the count of a service rose in such a time, its `Scaling` has the counts before and after the first rise.
+            * `TimeBelow` is how long the group had fewer running allocations than `Count`. `Shortages` has the worst such times, and
+              `DroppedShortages` counts the others. If the count of a service rose in such a time, its `Scaling` has the counts before and
+              after the first rise, and its `LastCount` is the latest count in it.
             * `Lowest` is the lowest number of running allocations since all allocations of the group were running for the first time.
               Before that time, it is null. An allocation that Nomad has marked to stop does not count, so `Lowest` becomes 0 if you stop
               the job.

@@ -11,14 +11,19 @@ internal sealed record WorstShortages(IReadOnlyList<ShortPeriod> Longest, ShortP
 
     public static WorstShortages None { get; } = new([], Deepest: null);
 
+    /// <summary>Gets the number of shortages that were dropped for worse ones.</summary>
+    public int Dropped { get; private init; }
+
     private IEnumerable<ShortPeriod> All => Deepest is null ? Longest : Longest.Union([Deepest]);
 
     public WorstShortages With(ShortPeriod period)
     {
-        List<ShortPeriod> all = [.. All, period];
+        // The sorts are stable, so the newest wins a tie.
+        List<ShortPeriod> all = [period, .. All];
         var longest = all.Where(one => one.Length > TimeSpan.Zero).OrderByDescending(one => one.Length).Take(MaxLongest);
         var deepest = all.OrderBy(one => one.Lowest).ThenByDescending(one => one.Length).First();
-        return new WorstShortages([.. longest], deepest);
+        var kept = new WorstShortages([.. longest], deepest);
+        return kept with { Dropped = Dropped + all.Count - kept.All.Count() };
     }
 
     public IReadOnlyList<Shortage> ToView() => [.. All.Select(period => period.ToView())];
@@ -28,6 +33,8 @@ internal sealed record WorstShortages(IReadOnlyList<ShortPeriod> Longest, ShortP
 internal sealed record ShortPeriod(ulong Index, DateTimeOffset Start, int Lowest, int Count)
 {
     public TimeSpan Length { get; init; }
+
+    public int LastCount { get; init; } = Count;
 
     public IReadOnlyList<HistoryChange> Causes { get; init; } = [];
 
@@ -42,13 +49,14 @@ internal sealed record ShortPeriod(ulong Index, DateTimeOffset Start, int Lowest
     // A restore can set a manual clock back.
     public ShortPeriod Until(DateTimeOffset end) => this with { Length = end > Start ? end - Start : TimeSpan.Zero };
 
-    public Shortage ToView() => new(Index, Start, Lowest, Count, DurationText.Of(Length), Causes, Scaling, Unplaced);
+    public Shortage ToView() => new(Index, Start, Lowest, Count, LastCount, DurationText.Of(Length), Causes, Scaling, Unplaced);
 }
 
 /// <summary>A time in which a group ran fewer allocations than its count.</summary>
 /// <param name="Index">The index of the write with which it began.</param>
 /// <param name="Lowest">The fewest allocations that ran in it.</param>
 /// <param name="Count">The group's count at that moment.</param>
+/// <param name="LastCount">The group's count at present, or just before the shortage ended.</param>
 /// <param name="Scaling">The first rise of the group's count in it, or null.</param>
 /// <param name="Unplaced">Why the scheduler found no node, or null if it did.</param>
 internal sealed record Shortage(
@@ -56,6 +64,7 @@ internal sealed record Shortage(
     DateTimeOffset Start,
     int Lowest,
     int Count,
+    int LastCount,
     string Duration,
     IReadOnlyList<HistoryChange> Causes,
     Scaling? Scaling,

@@ -11,9 +11,9 @@ import { compareNames, dateText, durationText, listText, nanoseconds, plural } f
 /** @typedef {{Change: string, EndedBy?: string, Request: Cause | null}} Effect */
 /** @typedef {Effect & {Index: number, Time: string, Kind: string, ID: string, Name: string}} Change */
 /** @typedef {{Causes: Change[], Scaling: {From: number, To: number} | null, Unplaced: string | null}} Reasons */
-/** @typedef {Reasons & {Start: string, Duration: string, Lowest: number, Count: number}} Shortage */
+/** @typedef {Reasons & {Start: string, Duration: string, Lowest: number, Count: number, LastCount: number}} Shortage */
 /** @typedef {{Namespace: string, JobID: string, TaskGroup: string}} GroupName */
-/** @typedef {GroupName & {Count: number, Running: number, Lowest: number | null, Shortages: Shortage[]}} Group */
+/** @typedef {GroupName & {Count: number, Running: number, Lowest: number | null, Shortages: Shortage[], DroppedShortages: number}} Group */
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
 
@@ -27,6 +27,7 @@ const pauseBetweenReads = 500;
 const colours = {
   "drain-started": "draining", "drain-updated": "draining", "drain-completed": "ready", eligible: "ready", ready: "ready",
   down: "down", removed: "down", deleted: "down", disconnected: "disconnected", registered: "initializing", created: "initializing",
+  "driver-failed": "down", "driver-recovered": "ready",
 };
 
 /** The ends of a drain that stop allocations before their replacements run. @type {Record<string, string>} */
@@ -208,13 +209,13 @@ function shortJob(job, groups) {
     <td><span class="measure">${runningOf(job)}</span></td></tr>`;
 }
 
-/** @param {Reasons} shortage @returns {string[]} */
-function causesOf({ Causes, Scaling }) {
+/** @param {Shortage} shortage @returns {string[]} */
+function causesOf({ Causes, Scaling, LastCount }) {
   const changes = Causes.map(({ Name, Change }) => `${Name} ${Change.replace("-", " ")}`);
   if (!Scaling) return changes;
   // A stopped job has the count 0, too.
   const scaling = Scaling.From === 0 ? `started with a count of ${Scaling.To}` : `scaled from ${Scaling.From} to ${Scaling.To}`;
-  return [scaling, ...changes];
+  return [LastCount === Scaling.To ? scaling : `${scaling}, later scaled to ${LastCount}`, ...changes];
 }
 
 /** @param {Group[]} groups @returns {unknown} */
@@ -222,12 +223,14 @@ function shortages(groups) {
   /** A group of one allocation is briefly down in every drain, so that is not severe. @param {Shortage} one */
   const isSevere = one => Number(one.Unplaced !== null || (one.Lowest === 0 && one.Count > 1));
   const rows = groups.flatMap(group => group.Shortages.map(one => ({ ...group, ...one, seconds: (nanoseconds(one.Duration) ?? 0) / 1e9 })));
+  rows.sort((a, b) => isSevere(b) - isSevere(a) || b.seconds - a.seconds || Date.parse(b.Start) - Date.parse(a.Start));
+  const leftOut = groups.reduce((sum, group) => sum + group.DroppedShortages, Math.max(0, rows.length - mostRows));
   return rows.length > 0 && html`<section class="card" data-key="groups" aria-label="Worst times">
     <h2>Task groups below their count <small>the worst times of each</small></h2>
-    <table>${rows.sort((a, b) => isSevere(b) - isSevere(a) || b.seconds - a.seconds).slice(0, mostRows).map(row => html`<tr>
+    <table>${rows.slice(0, mostRows).map(row => html`<tr>
       <td class="wide">${jobName({ Namespace: row.Namespace, ID: row.JobID })} <small>${row.TaskGroup}, from ${dateText(new Date(row.Start))}</small>
         <div class="hint">${listText(causesOf(row), mostNames)}</div>
         ${row.Unplaced && html`<div class="failed">Not placed: ${row.Unplaced}</div>`}</td>
       <td><div class="${row.Lowest === 0 && "failed"}">as few as ${row.Lowest} of ${row.Count}</div><div>${durationText(row.seconds)} below</div></td></tr>`)}</table>
-    ${rows.length > mostRows && html`<p class="hint">${plural(rows.length - mostRows, "further time")} not shown.</p>`}</section>`;
+    ${leftOut > 0 && html`<p class="hint">${plural(leftOut, "further time")} not shown.</p>`}</section>`;
 }
