@@ -79,10 +79,10 @@ withPage("a node's drawer changes the node", async (page, server) => {
   await press("Change a driver…");
   await submitDialog(page, { Description: "daemon hangs" }, "Change");
   await drawer.getByText("docker (unhealthy)").waitFor();
-  await drawer.getByText("daemon hangs").waitFor();
+  await drawer.getByText("docker: daemon hangs").waitFor();
   await press("Change a driver…");
   await submitDialog(page, {}, "Change");
-  await drawer.getByText("docker, exec, raw_exec").waitFor();
+  await drawer.getByText("docker (healthy)").waitFor();
   await press("Add event…");
   await submitDialog(page, { Message: "disk full" }, "Add");
   await drawer.getByText("disk full").waitFor();

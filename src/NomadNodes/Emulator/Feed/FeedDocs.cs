@@ -18,6 +18,7 @@ internal static class FeedDocs
         Details = """
             * `Cluster.Name` is the cluster that the request has selected. It is empty for the default cluster.
             * The `State` of a node is its status. For a `ready` node, it can also be `ineligible` or `draining`.
+              A node has `FailedDrivers` only if a driver has failed.
             * `Booting` has the `Count` of the machines that have not joined yet, and lists the `Next` 20 of them. Its `Names` are those
               of all nodes that machines can still register, including purged ones.
             * `RemovedNodes` and `RemovedJobs` name the objects that were removed.

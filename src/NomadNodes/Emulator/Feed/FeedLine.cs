@@ -96,6 +96,7 @@ internal sealed record FeedClock(string Mode, double Scale, DateTimeOffset Now, 
 /// <param name="Off">Whether its machine is off. The State follows only when Nomad notices.</param>
 /// <param name="Allocs">The number of allocations that have not ended.</param>
 /// <param name="Load">The larger part of its CPU and memory that these allocations reserve, 0 to 1.</param>
+/// <param name="FailedDrivers">The drivers that are unhealthy, or have failed and are undetected. Null if there are none.</param>
 internal sealed record FeedNode(
     string ID,
     string Name,
@@ -106,7 +107,8 @@ internal sealed record FeedNode(
     bool Silent,
     bool Off,
     int Allocs,
-    double Load);
+    double Load,
+    IReadOnlyList<string>? FailedDrivers);
 
 /// <summary>The machines that boot.</summary>
 /// <param name="Count">Their number.</param>
@@ -175,7 +177,7 @@ internal sealed record FeedJobName(string Namespace, string ID);
 /// <param name="Status">pending, running or dead.</param>
 /// <param name="Stop">Whether the job was stopped.</param>
 /// <param name="Desired">The sum of its groups' counts; null for jobs that run on every node.</param>
-/// <param name="Running">Running allocations.</param>
+/// <param name="Running">Running allocations, without those that are stopping and whose replacement is placed or queued.</param>
 /// <param name="Starting">Allocations that have been placed and do not run yet.</param>
 /// <param name="Queued">Allocations that have not been placed.</param>
 /// <param name="Failed">Allocations that failed or were lost.</param>

@@ -96,8 +96,31 @@ internal sealed class NodeFeed(NodeAgentStates agents)
         _pools.Set(key, node, room, used);
         var load = Math.Max(Share(used.Cpu, room.Cpu), Share(used.Memory, room.Memory));
         var isSilent = _silent.TryGetValue(key, out var isOff);
+        var failed = FailedDriversOf(node);
         return new FeedNode(
-            node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), isSilent, isOff, count, load);
+            node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), isSilent, isOff, count, load, failed);
+    }
+
+    private static List<string>? FailedDriversOf(Node node)
+    {
+        List<string>? failed = null;
+        foreach (var (name, driver) in node.Drivers ?? CompactMap<DriverInfo>.Empty)
+        {
+            if (driver is { Healthy: false } && (driver.Detected || HasHad(node, name)))
+            {
+                (failed ??= []).Add(name);
+            }
+        }
+
+        return failed;
+    }
+
+    // Nomad: an agent also lists the drivers that its machine has never had. One that has gone leaves an event or attributes behind.
+    private static bool HasHad(Node node, string driver)
+    {
+        var prefix = $"driver.{driver}.";
+        return node.Events?.Any(one => one.Details?.GetValueOrDefault("driver") == driver) is true
+            || node.Attributes?.Keys.Any(key => key.StartsWith(prefix, StringComparison.Ordinal)) is true;
     }
 
     private static FeedMachine Describe(AgentPhase.Booting boot, bool silent) =>

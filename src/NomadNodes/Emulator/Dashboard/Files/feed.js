@@ -3,7 +3,7 @@
 import { request } from "./api.js";
 import { byName, compareNames } from "./text.js";
 
-/** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Off: boolean, Allocs: number, Load: number}} FeedNode */
+/** @typedef {{ID: string, Name: string, NodePool: string, Datacenter: string, NodeClass: string, State: string, Silent: boolean, Off: boolean, Allocs: number, Load: number, FailedDrivers?: string[]}} FeedNode */
 /** @typedef {{ID: string, Name: string, NodePool: string, JoinsAt: string, Silent: boolean}} Machine */
 /** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean, Forced: boolean}} Drain */
 /** @typedef {{Cpu: number, MemoryMB: number, DiskMB: number}} Resources */

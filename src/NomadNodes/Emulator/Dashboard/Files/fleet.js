@@ -2,6 +2,7 @@
 // <nn-fleet>: a square for each node, in groups; filters; actions on the selected nodes.
 import { actOnAll } from "./api.js";
 import { get, onAddress, set } from "./address.js";
+import { failureText } from "./drivers.js";
 import { model, on } from "./feed.js";
 import { cellFor, Grid, stateOf } from "./grid.js";
 import { states } from "./header.js";
@@ -197,8 +198,8 @@ customElements.define("nn-fleet", class extends HTMLElement {
       <table class="card"><thead><tr><td></td><th class="wide">Name</th><th>ID</th><th>Pool</th><th>Datacenter</th><th>Class</th><th>State</th><th class="number">Allocations</th><th>Load</th></tr></thead>
       <tbody>${this.#shown.slice(0, this.#rows).map(node => html`
         <tr data-key="${node.ID}"><td><input type="checkbox" value="${node.ID}" aria-label="Select ${node.Name}" ${this.#selected.has(node.ID) && html`checked`}></td>
-        <td class="wide"><button class="link" data-node="${node.ID}">${node.Name}</button></td><td><code>${node.ID.slice(0, 8)}</code></td><td>${node.NodePool}</td><td>${node.Datacenter}</td><td>${node.NodeClass}</td>
-        <td class="state"><i class="dot ${node.State} ${node.Off && "off"}"></i>${stateOf(node)}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
+        <td class="wide"><button class="link" data-node="${node.ID}">${node.Name}</button></td><td><code>${node.ID.slice(0, 8)}</code></td>${[node.NodePool, node.Datacenter, node.NodeClass].map(name => html`<td>${name && html`<span class="name">${name}</span>`}</td>`)}
+        <td class="state"><i class="dot ${node.State} ${node.Off && "off"} ${node.FailedDrivers && "broken"}"></i>${stateOf(node)}${node.FailedDrivers && html`<div class="failed">${failureText(node)}</div>`}</td><td class="number" data-label="allocations">${node.Allocs || ""}</td><td><span class="measure"><progress class="load" value="${node.Load}" aria-label="Load"></progress><span>${Math.round(node.Load * 100)} %</span></span></td></tr>`)}</tbody></table>
       ${this.#shown.length > this.#rows && html`<button data-do="more" data-key="more">Show more (${plural(this.#shown.length - this.#rows, "node")} left)</button>`}`);
   }
 

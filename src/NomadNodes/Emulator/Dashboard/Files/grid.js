@@ -1,5 +1,6 @@
 // @ts-check
 // <nn-grid>: the nodes of one group on a canvas, which also takes 50,000 of them. The arrow keys move, space selects, Enter opens; dragging selects an area.
+import { failureText } from "./drivers.js";
 import { plural } from "./text.js";
 
 /** @typedef {import("./feed.js").FeedNode} FeedNode */
@@ -138,6 +139,8 @@ export class Grid extends HTMLElement {
       if (node.Silent) context.clearRect(x + w / 3, y + h / 3, w / 3, h / 3);
     }
 
+    if (node.FailedDrivers) drawCorner(context, colours, x + w, y, isTile ? 16 : w * 0.8);
+
     if (isSelected) {
       context.strokeStyle = colours.text;
       context.lineWidth = w > 6 ? 2 : 1;
@@ -247,6 +250,17 @@ export class Grid extends HTMLElement {
 const areaOf = (a, b) => ({ left: Math.min(a.column, b.column), right: Math.max(a.column, b.column), top: Math.min(a.row, b.row), bottom: Math.max(a.row, b.row) });
 
 /**
+ * Marks a failed driver at the top right. The line sets the corner off from any colour.
+ * @param {CanvasRenderingContext2D} context @param {Record<string, string>} colours @param {number} right @param {number} top @param {number} size
+ */
+function drawCorner(context, colours, right, top, size) {
+  for (const [colour, side] of /** @type {const} */ ([[colours.card, size * 1.2], [colours.down, size]])) {
+    context.fillStyle = colour;
+    context.fill(new Path2D(`M${right} ${top}h${-side}l${side} ${side}Z`));
+  }
+}
+
+/**
  * A tile shows the node's name, its state and, as a bar, its load.
  * @param {CanvasRenderingContext2D} context @param {Record<string, string>} colours @param {FeedNode} node
  * @param {{x: number, y: number, w: number, h: number}} place @param {string} colour @param {number} strength
@@ -280,10 +294,11 @@ function drawTile(context, colours, node, { x, y, w, h }, colour, strength) {
   context.fillStyle = colours.text;
   context.font = "600 13px system-ui, sans-serif";
   context.fillText(shortened(context, node.Name, w - 26, 0.7), x + 15, y + 20);
-  context.fillStyle = colours.muted;
+  context.fillStyle = node.FailedDrivers ? colours.error : colours.muted;
   context.font = "12px system-ui, sans-serif";
   const text = node.Off ? `off, ${node.State}` : `${node.State}${node.Silent ? ", silent" : ""}`;
-  context.fillText(shortened(context, `${text}${node.Allocs > 0 ? `, ${node.Allocs} alloc${node.Allocs === 1 ? "" : "s"}` : ""}`, w - 26), x + 15, y + 37);
+  const detail = failureText(node) || (node.Allocs > 0 && `${node.Allocs} alloc${node.Allocs === 1 ? "" : "s"}`);
+  context.fillText(shortened(context, detail ? `${text}, ${detail}` : text, w - 26), x + 15, y + 37);
   context.restore();
 }
 
@@ -305,12 +320,12 @@ function shortened(context, text, width, tail = 0) {
 export const stateOf = node => node.Off ? `machine off, node ${node.State}` : `${node.State}${node.Silent ? ", no heartbeats" : ""}`;
 
 /** @param {FeedNode | undefined} node */
-const textOf = node => node ? `${node.Name}: ${stateOf(node)}, ${plural(node.Allocs, "allocation")}, load ${Math.round(node.Load * 100)} %, ID ${node.ID.slice(0, 8)}` : "";
+const textOf = node => node ? `${node.Name}: ${stateOf(node)}, ${node.FailedDrivers ? `${failureText(node)}, ` : ""}${plural(node.Allocs, "allocation")}, load ${Math.round(node.Load * 100)} %, ID ${node.ID.slice(0, 8)}` : "";
 
 /** The colours of the present theme. @param {Element} element */
 function coloursOf(element) {
   const style = getComputedStyle(element);
-  return Object.fromEntries(["ready", "ineligible", "draining", "initializing", "disconnected", "down", "load", "text", "muted", "card"].map(name => [name, style.getPropertyValue(`--${name}`)]));
+  return Object.fromEntries(["ready", "ineligible", "draining", "initializing", "disconnected", "down", "load", "text", "muted", "card", "error"].map(name => [name, style.getPropertyValue(`--${name}`)]));
 }
 
 customElements.define("nn-grid", Grid);

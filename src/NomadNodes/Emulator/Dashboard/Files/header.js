@@ -20,11 +20,12 @@ customElements.define("nn-header", class extends HTMLElement {
     this.innerHTML = `<header><a class="skip" href="#fleet">Skip to the nodes</a>
       <h1><a href="#fleet"><img src="icon.svg" alt="" width="18" height="18"> NomadNodes</a></h1>
       <div class="summary"><span class="cluster"></span><output class="counts" aria-label="Nodes by state"></output>
-        <output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
+        <output class="drivers"></output><output class="condition" aria-label="Condition of the server"></output><output class="faults"></output>
         <output class="warnings"></output></div>
       <div class="clock" role="group" aria-label="Clock of the cluster"></div>
       <span class="help"><a href="${linkTo("/_emulator/docs")}" target="_blank">Docs</a><a href="${linkTo("/swagger/index.html")}" target="_blank">Swagger</a></span></header>`;
     on(["nodes", "connection"], () => this.#showCounts());
+    on(["nodes"], () => this.#showDrivers());
     on(["state"], () => this.#showCluster());
     on(["state"], () => this.#showCondition());
     on(["faults"], () => this.#showFaults());
@@ -65,6 +66,11 @@ customElements.define("nn-header", class extends HTMLElement {
       ? html`${model.nodes.size === 0 && "no nodes"}${states.filter(state => counts[state]).map(state => html`
         <a href="#fleet?State=${state}" data-key="${state}" title="Show these nodes"><i class="dot ${state}"></i><b>${counts[state].toLocaleString("en")}</b> ${state}</a>`)}`
       : html`<span class="badge error">not connected</span>${connectionAdvice()}`);
+  }
+
+  #showDrivers() {
+    const count = [...model.nodes.values()].filter(node => node.FailedDrivers).length;
+    render(this.#part(".drivers"), html`${count > 0 && html`<a href="#fleet?find=failed+driver" class="badge error">${plural(count, "node")} with a failed driver</a>`}`);
   }
 
   #showCluster() {

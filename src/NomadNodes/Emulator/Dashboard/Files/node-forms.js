@@ -61,33 +61,6 @@ export const addEvent = (id, nodes) => ask(`Add an event to ${titleOf(nodes)}`, 
   <label>Message <input name="Message" required autofocus></label>
   <label>Subsystem <input name="Subsystem" value="Driver"></label>`, "Add", form => act("PUT", `/_emulator/node/${id}/events`, [form]));
 
-/** @type {Record<string, {Healthy: boolean, Detected: boolean}>} */
-const driverStates = {
-  healthy: { Healthy: true, Detected: true },
-  unhealthy: { Healthy: false, Detected: true },
-  "not detected": { Healthy: false, Detected: false },
-};
-
-/**
- * Proposes to mend a driver that has failed, or else to break one.
- * @param {string} id @param {FeedNode[]} nodes The node, unless it has gone.
- * @param {Record<string, {Healthy: boolean, Detected: boolean} | null>} drivers @returns {Promise<unknown>} Null if the user cancels.
- */
-export function changeDriver(id, nodes, drivers) {
-  const names = Object.keys(drivers).sort();
-  const failed = names.find(name => drivers[name]?.Detected && !drivers[name].Healthy);
-  const proposed = failed ?? names.find(name => drivers[name]?.Healthy);
-  return ask(`Change a driver of ${titleOf(nodes)}`, html`
-    <label>Driver <select name="Name" autofocus>${options(names, proposed)}</select></label>
-    <label>State <select name="State">${options(Object.keys(driverStates), failed ? "healthy" : "unhealthy")}</select></label>
-    <label>Description <input name="Description" placeholder="the usual text"></label>`, "Change", ({ Name, State, Description }) =>
-    act("PUT", `/_emulator/node/${id}/driver`, { Name, ...driverStates[State], HealthDescription: Description || undefined }));
-}
-
-/** @param {string[]} values @param {string | undefined} chosen */
-const options = (values, chosen) =>
-  values.map(value => html`<option value="${value}" ${value === chosen && html`selected`}>${value}</option>`);
-
 /** @param {string} name @param {string} [value] */
 const durationInput = (name, value = "") =>
   html`<input name="${name}" value="${value}" pattern="${durationPattern}" placeholder="at once"
