@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import axe from "axe-core";
-import { click, drainPool, main, runWeb, tab, visit, web, withPage } from "./steps.js";
+import { addNodes, click, drainPool, main, runWeb, tab, visit, web, withPage } from "./steps.js";
 
 const boxesOf = elements => elements.evaluateAll(all => all.map(element => element.getBoundingClientRect().toJSON()));
 
@@ -85,5 +85,36 @@ withPage("axe-core finds nothing in the panels", async (page, server) => {
     await page.locator("html").evaluate(root => Promise.all(root.getAnimations({ subtree: true }).map(animation => animation.finished)));
     const { violations } = await page.evaluate(() => globalThis.axe.run());
     assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html}`)), [], address);
+  }
+});
+
+withPage("long names make no panel wider than its column", async (page, server) => {
+  const long = start => start.padEnd(120, "x");
+  const [NodePool, Namespace] = [long("pool"), long("namespace")];
+  const node = { Name: long("node"), NodePool, Datacenter: long("dc"), NodeClass: long("class") };
+  const [ID] = await addNodes(server, node);
+  const TaskGroups = [{ ...web.TaskGroups[0], Name: long("group") }];
+  await server.send("PUT", "/v1/namespace", { Name: Namespace });
+  await server.send("PUT", "/v1/jobs", { Job: { ...web, ID: long("job"), Namespace, NodePool, TaskGroups } });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  await server.send("PUT", `/_emulator/node/${ID}/events`, [{ Message: "e".repeat(300), Subsystem: long("subsystem") }]);
+  await server.send("PUT", `/_emulator/node/${ID}/driver`, { Name: "exec", Healthy: false, HealthDescription: long("failure") });
+  await server.send("PUT", `/v1/node/${ID}/drain`, { DrainSpec: { Deadline: 3600e9 } });
+  await server.send("POST", "/_emulator/clock/advance", { By: "1m" });
+  await server.send("PUT", "/_emulator/nodes", { Nodes: [{ ...node, NodePool: long("booting") }], JoinAfter: "1h" });
+  await server.send("POST", "/_emulator/faults", { Name: "fault".padEnd(60, "x"), Path: `/v1/${long("path")}`, Status: 503 });
+  await server.send("PUT", `/_emulator/snapshots/${long("snapshot")}`);
+  await fetch(`${server.address}/v1/${long("path")}`);
+  await page.setViewportSize({ width: 1280, height: 800 });
+
+  const job = `jobs?job=${Namespace}+${long("job")}`;
+  for (const address of ["fleet?", "fleet?as=list", "pools?", "drains?", job, "history?", "requests?", "faults?", "state?"]) {
+    await visit(page, server, `${address}&node=${ID}`);
+    await page.getByRole("complementary").getByText("eee").waitFor();
+    await main(page).getByText("xxx").filter({ visible: true }).first().waitFor();
+    if (address === job) await main(page).getByRole("link", { name: "groupxxx" }).first().waitFor();
+    const tooWide = await page.locator("html, main, nn-node").evaluateAll(all =>
+      all.filter(element => element.scrollWidth > element.clientWidth).map(element => `${element.localName}: ${element.scrollWidth}`));
+    assert.deepEqual(tooWide, [], address);
   }
 });

@@ -27,6 +27,7 @@ customElements.define("nn-booting", class extends HTMLElement {
 /** @param {import("./feed.js").Machine} machine */
 function row({ ID, Name, NodePool, JoinsAt, Silent }) {
   const left = Math.max(0, Date.parse(JoinsAt) - clusterTime().getTime()) / 1000;
-  return html`<tr data-key="${ID}"><td class="wide">${Name}</td><td>${NodePool}</td><td>${Silent ? "silent" : `joins in ${durationText(left)}`}</td>
+  return html`<tr data-key="${ID}"><td class="wide">${Name}</td><td><span class="name">${NodePool}</span></td>
+    <td>${Silent ? "silent" : `joins in ${durationText(left)}`}</td>
     <td class="actions"><button value="${ID}" aria-label="Remove ${Name}">Remove</button></td></tr>`;
 }

@@ -74,7 +74,7 @@ async function stop(title, drains) {
 function row(drain) {
   const { all, moved, stopped, bar } = progressOf(drain);
   const left = drain.Deadline ? (Date.parse(drain.Deadline) - clusterTime().getTime()) / 1000 : null;
-  return html`<tr data-key="${drain.ID}" class="${drain.Stuck && "error"}"><td><button class="link" data-do="node" value="${drain.ID}">${drain.Name}</button>${drain.Stuck && html`<span class="badge error">stuck</span>`}</td>
+  return html`<tr data-key="${drain.ID}" class="${drain.Stuck && "error"}"><td><button class="link name long" data-do="node" value="${drain.ID}">${drain.Name}</button>${drain.Stuck && html`<span class="badge error">stuck</span>`}</td>
     <td class="wide">${bar}${drain.WaitsFor.map(reason => html`<div class="hint">${reason}</div>`)}</td><td>${all === 0 ? "nothing to move" : `${moved} of ${all} moved`}${stopped > 0 && html`<div class="failed">${stopped} stopped, not replaced</div>`}</td>
     <td>${drain.Forced ? "forced" : left === null ? "no deadline" : left <= 0 ? "deadline reached" : `${durationText(left)} left`}</td>
     <td class="actions"><button data-do="stop" value="${drain.ID}">Stop…</button> <button data-do="force" value="${drain.ID}" title="Stop the remaining allocations at once">Force…</button></td></tr>`;

@@ -117,7 +117,7 @@ customElements.define("nn-faults", class extends HTMLElement {
       : html`<table class="card"><thead><tr><th>Rule</th><th class="wide">Requests</th><th class="wide">Effect</th><th class="number">Matched</th><th class="number">Applied</th><th class="actions"><button data-do="clear">Remove all…</button></th></tr></thead><tbody>${model.faults.map(rule => {
           const { Name, Method, Path, Matched, Applied, ...members } = rule;
           const { selects = [], does = [] } = Object.groupBy(Object.entries(members), ([name]) => name in conditions ? "selects" : "does");
-          return html`<tr data-key="${Name}"><td>${Name}${model.spentFaults.includes(Name) && html` <span class="badge spent" title="Its count or its time is used up">spent</span>`}</td>
+          return html`<tr data-key="${Name}"><td><span class="name long">${Name}</span>${model.spentFaults.includes(Name) && html` <span class="badge spent" title="Its count or its time is used up">spent</span>`}</td>
             <td class="wide"><code>${Method === "WRITE" ? "PUT or POST" : Method} ${Path ?? "/v1/*"}</code><div class="hint">${selects.map(textOf).join(", ")}</div></td><td class="wide">${does.map(textOf).join(", ")}</td>
             <td class="number" data-label="matched">${Matched}</td><td class="number" data-label="applied">${Applied}</td><td class="actions"><button data-do="remove" value="${Name}">Remove…</button></td></tr>`;
         })}</tbody></table>`);

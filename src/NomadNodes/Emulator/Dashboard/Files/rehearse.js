@@ -45,7 +45,7 @@ function view(report) {
     ${report.Note && html`<p class="hint">${report.Note}</p>`}
     ${report.Drains.slice(0, mostRows).map(drain => html`<p class="hint">The drain of ${drain.Name} waits for ${drain.WaitsFor.join("; ")}.</p>`)}
     ${report.Jobs.length > 0 && html`<table class="card"><thead><tr><th>Job</th><th>Group</th><th class="number">Before</th><th class="number">Lowest</th><th class="number">After</th><th class="number">Time below</th><th class="wide">Instances over time</th></tr></thead>
-    <tbody>${rows.map(job => html`<tr class="${fails(job) && "failed"}"><td>${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</td><td>${job.TaskGroup}</td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
+    <tbody>${rows.map(job => html`<tr class="${fails(job) && "failed"}"><td><span class="name">${job.Namespace !== "default" && html`<small>${job.Namespace}/</small>`}${job.JobID}</span></td><td><span class="name">${job.TaskGroup}</span></td><td class="number" data-label="before">${job.Before}</td><td class="number" data-label="lowest">${job.Lowest}</td><td class="number" data-label="after">${job.After}</td>
       <td class="number" data-label="below for">${job.StaysBelow ? "to the end" : job.Lowest < job.Before && durationText(seconds(job.TimeBelow))}</td><td class="wide">${chart(report, job)}${job.Reason}</td></tr>`)}</tbody></table>`}
     ${report.Jobs.length > rows.length && html`<p>${plural(report.Jobs.length - rows.length, "more group")} in the response of the command.</p>`}`;
 }
