@@ -169,3 +169,35 @@ withPage("a fault rule with the usual response needs a delay", async (page, serv
   await main(page).getByRole("cell", { name: "closed connection" }).waitFor();
   assert.equal((await server.send("GET", "/_emulator/faults")).Faults.length, 2);
 });
+
+withPage("a dialog stays open until the server accepts it, and its error names the form's field", async (page, server) => {
+  const { NodeID } = await runWeb(server);
+  await visit(page, server, `fleet?node=${NodeID}`);
+  const dialog = page.getByRole("dialog");
+  for (const [button, field, text, error] of [
+    ["Drain", "Deadline", "999999d", /^Deadline: 999999d is too long/],
+    ["Reboot", "JoinAfter", "999999d", /^Join after: /],
+    ["Add nodes", "NodePool", "my pool", /^Pool: /],
+  ]) {
+    await click(page, `${button}…`);
+    await dialog.locator(`[name=${field}]`).fill(text);
+    await page.keyboard.press("Enter");
+    await dialog.getByRole("alert").getByText(error).waitFor();
+    await submitDialog(page, {}, "Cancel");
+  }
+
+  await page.route("**/v1/node/*/drain", route => route.fulfill({ status: 500, body: "No cluster leader" }), { times: 1 });
+  await click(page, "Drain…");
+  await click(dialog, "Drain");
+  await dialog.getByRole("alert").getByText("No cluster leader").waitFor();
+  await submitDialog(page, { Deadline: "106751d" }, "Drain");
+  await page.getByText("106751d after the start of the drain").waitFor();
+});
+
+withPage("Faults refuses a number that the server cannot read, and says that the page bypasses its rules", async page => {
+  await tab(page, "Faults");
+  await main(page).getByLabel("Times").fill("99999999999");
+
+  assert.ok(await main(page).getByLabel("Times").evaluate(input => input.validity.rangeOverflow));
+  await main(page).getByText("The dashboard's own requests bypass the rules").waitFor();
+});

@@ -175,3 +175,17 @@ for (const count of [2, 1500]) {
     assert.equal((await server.send("GET", "/v1/job/webapp")).TaskGroups[0].Count, 2);
   });
 }
+
+withPage("a frozen list says so after it was cleared, and counts the requests that it lacks", async (page, server) => {
+  await tab(page, "Requests");
+  await click(page, "Freeze list");
+  await click(page, "Clear…");
+  await submitDialog(page, {}, "Clear");
+  for (const path of ["/v1/nodes", "/v1/jobs"]) await fetch(server.address + path);
+
+  await main(page).getByText("The list is frozen").waitFor();
+  await main(page).getByText("2 newer requests not shown.").waitFor();
+  await click(page, "Freeze list");
+  await main(page).getByRole("row", { name: "/v1/jobs" }).waitFor();
+  assert.equal(await main(page).getByText("not shown").count(), 0);
+});

@@ -134,3 +134,15 @@ test("after Cancel, only an action asks for the control token again", at("fleet?
 
   await details(page).getByText("Datacenter", { exact: true }).waitFor();
 }));
+
+test("without the control token, the page has a button for it instead of an empty cluster", at("fleet", async page => {
+  await cancel(page);
+  await page.getByRole("main").getByText("This page needs the control token").waitFor();
+  assert.doesNotMatch(await page.locator("body").innerText(), /No jobs|No node is draining/);
+
+  await click(page, "Enter the token…");
+  await enter(page, controlToken, "X-Emulator-Token");
+
+  await page.getByRole("region", { name: "At a glance" }).getByText("webapp", { exact: true }).waitFor();
+  assert.equal(await page.getByText("This page needs the control token").isVisible(), false);
+}));
