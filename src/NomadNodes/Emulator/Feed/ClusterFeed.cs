@@ -4,6 +4,7 @@ using NomadNodes.Emulator.Binding;
 using NomadNodes.Emulator.Clusters;
 using NomadNodes.Emulator.Conditions;
 using NomadNodes.Emulator.Faults;
+using NomadNodes.Emulator.History;
 using NomadNodes.Emulator.Journal;
 using NomadNodes.Emulator.Replacements;
 using NomadNodes.Emulator.Warnings;
@@ -21,6 +22,7 @@ internal sealed class ClusterFeed(
     CurrentMode current,
     NamedSnapshots snapshots,
     NodeAgentStates agents,
+    RunHistory history,
     SimulatedClock clock,
     RequestJournal journal,
     ClusterWarnings warnings,
@@ -36,7 +38,7 @@ internal sealed class ClusterFeed(
     private static readonly TimeSpan LeastJump = TimeSpan.FromMilliseconds(500);
 
     private readonly Dictionary<string, string> _sent = [];
-    private readonly NodeFeed _nodes = new(agents);
+    private readonly NodeFeed _nodes = new(agents, history);
     private readonly JobFeed _jobs = new();
     private readonly RequestFeed _requests = new(journal);
     private (DateTimeOffset Now, long Timestamp) _sentTime;

@@ -1,3 +1,4 @@
+using NomadNodes.Emulator.History;
 using NomadNodes.Model;
 using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
@@ -6,7 +7,7 @@ using NomadNodes.State;
 namespace NomadNodes.Emulator.Feed;
 
 /// <summary>Finds the nodes that have changed since the last call of one feed, also by their allocations or their heartbeats.</summary>
-internal sealed class NodeFeed(NodeAgentStates agents)
+internal sealed class NodeFeed(NodeAgentStates agents, RunHistory history)
 {
     private const int MaxMachines = 20;
 
@@ -101,26 +102,19 @@ internal sealed class NodeFeed(NodeAgentStates agents)
             node.ID, node.Name, node.NodePool, node.Datacenter, node.NodeClass, StateOf(node), isSilent, isOff, count, load, failed);
     }
 
-    private static List<string>? FailedDriversOf(Node node)
+    // Nomad: an agent also lists the drivers that its machine has never had. Only the history tells them from one that has gone.
+    private List<string>? FailedDriversOf(Node node)
     {
         List<string>? failed = null;
         foreach (var (name, driver) in node.Drivers ?? CompactMap<DriverInfo>.Empty)
         {
-            if (driver is { Healthy: false } && (driver.Detected || HasHad(node, name)))
+            if (driver is { Healthy: false } && (driver.Detected || history.IsBroken(node.ID, name)))
             {
                 (failed ??= []).Add(name);
             }
         }
 
         return failed;
-    }
-
-    // Nomad: an agent also lists the drivers that its machine has never had. One that has gone leaves an event or attributes behind.
-    private static bool HasHad(Node node, string driver)
-    {
-        var prefix = $"driver.{driver}.";
-        return node.Events?.Any(one => one.Details?.GetValueOrDefault("driver") == driver) is true
-            || node.Attributes?.Keys.Any(key => key.StartsWith(prefix, StringComparison.Ordinal)) is true;
     }
 
     private static FeedMachine Describe(AgentPhase.Booting boot, bool silent) =>

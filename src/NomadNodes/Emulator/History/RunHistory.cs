@@ -49,6 +49,15 @@ internal sealed class RunHistory(
         }
     }
 
+    /// <summary>Gets whether the driver has failed during the test, and has not recovered.</summary>
+    public bool IsBroken(string node, string driver)
+    {
+        lock (_lock)
+        {
+            return _run.Broken.Of(node).Contains(driver);
+        }
+    }
+
     /// <summary>Begins again with the present state.</summary>
     public Task ClearAsync() => store.WriteAsync(_ =>
     {

@@ -192,6 +192,17 @@ public sealed class FeedTests : ServerTest
     }
 
     [Fact]
+    public async Task Node_NamesADriverThatHasGone_ButNoneThatItNeverHad()
+    {
+        await Server.SendOkAsync("PUT", "/_emulator/nodes", $$"""{"ID": "{{TestServer.NodeId}}", "Status": "ready", "Fill": true}""");
+        await Server.SendOkAsync("PUT", $"/_emulator/node/{TestServer.NodeId}/driver", """{"Name": "exec", "Detected": false}""");
+
+        var node = Row(await ReadEverythingAsync(), "Nodes", "ID", TestServer.NodeId);
+
+        Assert.Equal(["exec"], node.GetProperty("FailedDrivers").EnumerateArray().Select(name => name.GetString()));
+    }
+
+    [Fact]
     public async Task BatchJob_DoesNotMissWhatHasCompleted()
     {
         await AddNodeAsync(TestServer.NodeId);

@@ -43,7 +43,7 @@ public sealed class StatefulServiceTests
         // Caches that check at each use which snapshot they belong to.
         typeof(Callers),
         // They are set once, at the start of the cluster.
-        typeof(ClusterOptionsAccessor), typeof(ClusterLifecycle), typeof(StateOpener), typeof(ResponseHeaders),
+        typeof(ClusterOptionsAccessor), typeof(StateOpener), typeof(ResponseHeaders),
         // It has a cluster of its own, which ends with it.
         typeof(Rehearsal),
     ];
