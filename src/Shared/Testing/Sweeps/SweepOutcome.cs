@@ -49,7 +49,7 @@ internal sealed record SweepOutcome(string? Error, SweepView Seen)
     /// <summary>Gets how the clean run fails if its last RunUntilAsync goes on, or null.</summary>
     public string? ErrorAfterWaiting { get; init; }
 
-    /// <summary>Gets the warnings and errors that the hosts of the service have logged, as lines for a person.</summary>
+    /// <summary>Gets what only the fixture has seen of the service, such as the log of its hosts, as lines for a person.</summary>
     public string Log { get; init; } = "";
 
     /// <summary>Adds the server's story and the log to a message. A failed check of the server already ends with that story.</summary>
