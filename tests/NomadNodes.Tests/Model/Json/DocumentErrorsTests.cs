@@ -15,7 +15,9 @@ public sealed class DocumentErrorsTests
             errors.Warn(name, () => name, isMisspelling: () => ++searches == 500);
         }
 
-        Assert.Equal(["name-500"], errors.Misspellings);
+        Assert.Equal(
+            ["name-500", "The document has more than 1000 unknown names, so the others were not checked. Remove them."],
+            errors.Misspellings);
         Assert.Equal(1000, searches);
     }
 }

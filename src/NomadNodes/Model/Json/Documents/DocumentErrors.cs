@@ -29,8 +29,15 @@ internal sealed class DocumentErrors : List<string>
     /// <param name="isMisspelling">Returns whether the warning also belongs in <see cref="Misspellings"/>.</param>
     public void Warn(string kind, Func<string> text, Func<bool>? isMisspelling = null)
     {
-        if (_kinds.Count == MaxKinds || !_kinds.Add(kind))
+        if (_kinds.Count > MaxKinds || !_kinds.Add(kind))
         {
+            return;
+        }
+
+        if (_kinds.Count > MaxKinds)
+        {
+            // A rehearsal must not pass a seed whose misspelled field comes later.
+            _misspellings.Add($"The document has more than {MaxKinds} unknown names, so the others were not checked. Remove them.");
             return;
         }
 
