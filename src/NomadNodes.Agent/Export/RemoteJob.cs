@@ -53,8 +53,10 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
 
     public bool HasLiveAllocations => LiveAllocations.Any();
 
-    /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>
-    private bool IsWaiting => _pendingEvals.Count > 0 || hasQueuedWork || LiveAllocations.Any(alloc => alloc.IsMigrating);
+    /// <summary>Gets whether work is queued, awaits its reschedule, is about to move, or is on a disconnected node.</summary>
+    private bool IsWaiting => _pendingEvals.Count > 0
+        || hasQueuedWork
+        || LiveAllocations.Any(alloc => alloc.IsMigrating || alloc.ClientStatus == AllocClientStatus.Unknown);
 
     private IEnumerable<RemoteAllocation> LiveAllocations => _work.Select(work => work.Alloc).Where(alloc => alloc.IsLive);
 
