@@ -94,6 +94,18 @@ public sealed class NpgsqlCallTests
         Assert.Equal((false, 2), (rig.Nomad.Link.Clock.Calls.KeepTheClock, rig.Nomad.Link.Clock.Calls.Changes));
     }
 
+    [Fact]
+    public async Task FailedOpening_EndsWithItsTest()
+    {
+        await using var rig = await CallRig.StartAsync();
+        await using var database = NpgsqlDataSource.Create("Host=127.0.0.1;Port=9;Username=tests");
+        await rig.RunCallAsync(stop => Assert.ThrowsAsync<NpgsqlException>(() => database.OpenConnectionAsync(stop).AsTask()));
+
+        await rig.Nomad.State.ResetAsync();
+
+        Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock);
+    }
+
     [Theory(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
     [InlineData(null)]
     [InlineData("orders")]

@@ -9,7 +9,7 @@ namespace NomadNodes.Testing.Control;
 internal static class NpgsqlCalls
 {
     // The begin of an opening does not name its server, and a failed one has no end. So openings have their own limits.
-    private const string Openings = "the new connections of Npgsql";
+    public const string Openings = "the new connections of Npgsql";
 
     private const string OpenedHistogram = "db.client.connection.npgsql.create_time";
 

@@ -101,7 +101,16 @@ internal sealed class ServiceCalls(LinkTarget cluster)
     public void EndRows() => ForEachServer(server => server.EndRow());
 
     /// <inheritdoc cref="CalledServer.BeginNextTest"/>
-    public void BeginNextTest() => ForEachServer(server => server.BeginNextTest());
+    public void BeginNextTest()
+    {
+        lock (_lock)
+        {
+            // An opening that has failed never ends.
+            _servers.Remove(NpgsqlCalls.Openings);
+        }
+
+        ForEachServer(server => server.BeginNextTest());
+    }
 
     /// <summary>Gets a line for each server for which the clock has stopped waiting.</summary>
     public IReadOnlyList<string> DescribeReachedLimits()
