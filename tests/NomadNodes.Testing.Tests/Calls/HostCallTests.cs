@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
 using NomadNodes.Testing.Tests.Hosts;
@@ -24,6 +25,23 @@ public sealed class HostCallTests
 
         Assert.Equal(TimeSpan.Zero, await rig.RunCallAsync(stop => client.GetStringAsync("/", stop)));
         Assert.Equal(2, rig.Nomad.Link.Clock.Calls.Changes);
+    }
+
+    [Fact]
+    public async Task RequestToTheServiceItself_IsNoCall()
+    {
+        await using var rig = await CallRig.StartAsync();
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        builder.Services.AddNomadToEntryPoint(rig.Nomad, useClock: true);
+        await using var app = builder.Build();
+        app.Run(_ => Task.CompletedTask);
+        await app.StartAsync();
+        using var client = new HttpClient();
+
+        await rig.RunCallAsync(stop => client.GetStringAsync(app.Urls.Single(), stop), deadline: TimeSpan.FromHours(1));
+
+        Assert.Equal(0, rig.Nomad.Link.Clock.Calls.Changes);
     }
 
     [Fact]

@@ -7,6 +7,7 @@ internal sealed class ServiceCalls(LinkTarget cluster)
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<string, CalledServer> _servers = [];
     private readonly Dictionary<Guid, CalledServer> _open = [];
+    private readonly HashSet<int> _portsOfService = [];
     private IReadOnlyCollection<string> _knownToWait = [];
     private volatile int _changes;
 
@@ -40,6 +41,23 @@ internal sealed class ServiceCalls(LinkTarget cluster)
     /// <summary>Gets whether an address is that of the cluster, or of one of its machines, which have further ones on loopback.</summary>
     public bool IsCluster(Endpoint endpoint) =>
         endpoint == Endpoint.Of(cluster.Address) || (endpoint.IsLoopback && endpoint.Port == cluster.Address.Port);
+
+    /// <summary>Notes where the service listens. A request to it is no work of another server, and can wait for the clock.</summary>
+    public void AddPortsOfService(IEnumerable<int> ports)
+    {
+        lock (_lock)
+        {
+            _portsOfService.UnionWith(ports);
+        }
+    }
+
+    public bool IsService(Endpoint endpoint)
+    {
+        lock (_lock)
+        {
+            return endpoint.IsLoopback && _portsOfService.Contains(endpoint.Port);
+        }
+    }
 
     /// <summary>Gives up at once on the servers of an earlier run's <see cref="ServersThatOnlyWait"/>, if the service calls them.</summary>
     public void DoNotWaitFor(IReadOnlyCollection<string> servers)
