@@ -40,7 +40,7 @@ public sealed class FixturesPageTests : IDisposable
                 [node] = nomad.add_nodes("a", SchedulingEligibility="ineligible")
                 {{Indented(Driver)}}
                 nomad.call("PUT", f"/v1/node/{node}/eligibility", {"Eligibility": "eligible"})
-                {{CheckOfOrder("python")}}
+                {{CodeWith("python", Order)}}
             """);
 
         await RunWithSeedAsync("pytest -p pytest_nomadnodes");
@@ -56,6 +56,8 @@ public sealed class FixturesPageTests : IDisposable
             require {Module} v0.0.0
             replace {Module} => "{Repository.PathOf("fixtures", "go")}"
             """);
+        // This Go can be too old for a bubble.
+        var driver = BlockOf("go", Driver).Replace("time.Sleep(5 * time.Minute)", CodeWith("go", "nomad.Run(f"), StringComparison.Ordinal);
         await _terminal.SaveAsync("page_test.go", $$"""
             package page
 
@@ -80,9 +82,9 @@ public sealed class FixturesPageTests : IDisposable
             func TestDriver(t *testing.T) {
                 nomad := nomadtest.New(t)
                 ctx, node := context.Background(), nomad.AddNodes(nomadtest.Object{"SchedulingEligibility": "ineligible"}, "a")[0]
-                {{BlockOf("go", Driver)}}
+                {{driver}}
                 nomad.Call("PUT", "/v1/node/"+node+"/eligibility", nomadtest.Object{"Eligibility": "eligible"}, nil)
-                {{CheckOfOrder("go")}}
+                {{CodeWith("go", Order)}}
                 body := strings.NewReader(`{"Eligibility": "ineligible"}`)
                 if _, err := nomad.Client().Post(nomad.Address+"/v1/node/"+node+"/eligibility", "", body); err != nil { t.Fatal(err) }
                 {{BlockOf("go", Request)}}
@@ -112,7 +114,7 @@ public sealed class FixturesPageTests : IDisposable
               const [node] = await nomad.addNodes(["a"], { SchedulingEligibility: "ineligible" });
               {{BlockOf("javascript", Driver)}}
               await nomad.call("PUT", `/v1/node/${node}/eligibility`, { Eligibility: "eligible" });
-              await {{CheckOfOrder("javascript")}};
+              await {{CodeWith("javascript", Order)}};
               await fetch(`${nomad.address}/v1/node/${node}/eligibility`, { method: "PUT", body: '{"Eligibility": "ineligible"}' });
               {{BlockOf("javascript", Request)}}
             });
@@ -124,16 +126,16 @@ public sealed class FixturesPageTests : IDisposable
     private static string BlockOf(string language, string section) =>
         CodeBlock.AllOf($"docs/{language}-reference.md", language).Single(block => block.Section == section).Text;
 
-    private static string CheckOfOrder(string language) =>
+    private static string CodeWith(string language, string part) =>
         File.ReadAllText(Repository.PathOf("docs", $"{language}-reference.md"))
             .Split('`')
-            .Single(code => code.Contains(Order, StringComparison.Ordinal));
+            .Single(code => code.Contains(part, StringComparison.Ordinal));
 
     private async Task RunWithSeedAsync(string testCommand)
     {
         Directory.CreateDirectory(Path.Combine(_terminal.Directory.Path, "seeds"));
         await _terminal.SaveAsync("seeds/prod.json", """{"Fleet": {"Count": 1}}""");
         var command = CodeBlock.AllOf("docs/fixtures.md", "bash").Single().Text;
-        await _terminal.RunAsync(command.Replace("pytest", testCommand, StringComparison.Ordinal));
+        await _terminal.RunAsync(command.Replace("COMMAND", testCommand, StringComparison.Ordinal));
     }
 }
