@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using NomadNodes.Testing.Control;
+using NomadNodes.Tests.Support;
 using Npgsql;
 
 namespace NomadNodes.Testing.Tests.Calls;
@@ -98,7 +99,8 @@ public sealed class NpgsqlCallTests
     public async Task FailedOpening_EndsWithItsTest()
     {
         await using var rig = await CallRig.StartAsync();
-        await using var database = NpgsqlDataSource.Create("Host=127.0.0.1;Port=9;Username=tests");
+        using var closed = new ClosedPort();
+        await using var database = NpgsqlDataSource.Create($"Host=127.0.0.1;Port={closed.Address.Port};Username=tests");
         await rig.RunCallAsync(stop => Assert.ThrowsAsync<NpgsqlException>(() => database.OpenConnectionAsync(stop).AsTask()));
 
         await rig.Nomad.State.ResetAsync();
