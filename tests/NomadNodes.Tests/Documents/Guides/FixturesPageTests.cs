@@ -61,7 +61,7 @@ public sealed class FixturesPageTests : IDisposable
         await _terminal.SaveAsync("page_test.go", $$"""
             package page
 
-            import ("context"; "strings"; "testing"; "time"; "{{Module}}/nomadtest")
+            import ("context"; "net/http"; "strings"; "testing"; "time"; "{{Module}}/nomadtest")
 
             func TestEmpty(t *testing.T) {
                 nomad := nomadtest.New(t)
@@ -86,7 +86,7 @@ public sealed class FixturesPageTests : IDisposable
                 nomad.Call("PUT", "/v1/node/"+node+"/eligibility", nomadtest.Object{"Eligibility": "eligible"}, nil)
                 {{CodeWith("go", Order)}}
                 body := strings.NewReader(`{"Eligibility": "ineligible"}`)
-                if _, err := nomad.Client().Post(nomad.Address+"/v1/node/"+node+"/eligibility", "", body); err != nil { t.Fatal(err) }
+                if _, err := http.Post(nomad.Address+"/v1/node/"+node+"/eligibility", "", body); err != nil { t.Fatal(err) }
                 {{BlockOf("go", Request)}}
             }
             """);
