@@ -52,7 +52,8 @@ check_python 3.9 time-machine
 install_python 3.13 apscheduler cachetools cryptography fastapi pydantic pyjwt pytest-mock sqlalchemy tenacity time-machine uvicorn
 check_projects >"$scratch/projects" 2>&1 &
 projects=$!
-expected_skips+="|could not import 'time_machine'"
+# For this version, conda-forge has no time-machine, and only an old urllib3.
+expected_skips+="|could not import 'time_machine'|module 'urllib3' has __version__"
 check_python 3.15
 wait "$projects" || server_log=$scratch/projects fail "the ordinary projects fail"
 cat "$scratch/projects"
