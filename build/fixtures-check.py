@@ -97,7 +97,9 @@ def check_wheel(scratch: Path, file: Path) -> tuple[Path, str]:
     project.run(program, "exec", "--sweep", "--failures", "error", "--", python, "-m", "pytest", "-k", "no_force")
     version = project.run(python, "-c", "import pytest_nomadnodes; print(pytest_nomadnodes.__version__)").strip()
     project.run(program, "--version", prints=f"NomadNodes v{version}")
-    (project.folder / "pytest.ini").unlink()
+    # The guide's conftest.py needs the address that the plugin sets.
+    for name in ("pytest.ini", "conftest.py"):
+        (project.folder / name).unlink()
     project.run(python, "-m", "pytest", prints="fixture 'nomad' not found", code=1)
     return program, project.run(python, "-c", DESCRIBE_PACKAGE)
 
