@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Json;
 
 namespace NomadNodes.Model;
@@ -6,6 +7,8 @@ namespace NomadNodes.Model;
 /// <remarks>An error has only the position, because the parser's message quotes content that can be secret.</remarks>
 internal static class JsonRoots
 {
+    private const int LargeText = 16 << 20;
+
     // A comment between two values is a token of its own, because a byte order mark can follow it.
     private static JsonReaderOptions Options => new() { CommentHandling = JsonCommentHandling.Allow, AllowTrailingCommas = true };
 
@@ -89,5 +92,17 @@ internal static class JsonRoots
     }
 
     // The parser's index is as large as the text, and the shared pool of arrays would keep it. So the document is not disposed.
-    private static JsonElement ParseRoot(ReadOnlyMemory<byte> text) => JsonDocument.Parse(text, CheckedJson.Tolerant).RootElement;
+    private static JsonElement ParseRoot(ReadOnlyMemory<byte> text)
+    {
+        var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
+        var root = JsonDocument.Parse(text, CheckedJson.Tolerant).RootElement;
+        var hasIndexGrown = GC.GetAllocatedBytesForCurrentThread() - allocatedBefore >= 2L * text.Length;
+        if (hasIndexGrown && text.Length >= LargeText)
+        {
+            // The first array of the index is back in the pool. Taking it out lets the records use its memory.
+            _ = ArrayPool<byte>.Shared.Rent(text.Length);
+        }
+
+        return root;
+    }
 }
