@@ -53,10 +53,8 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
 
     public bool HasLiveAllocations => LiveAllocations.Any();
 
-    /// <summary>Gets whether work is queued, awaits its reschedule, is about to move, or is on a disconnected node.</summary>
-    private bool IsWaiting => _pendingEvals.Count > 0
-        || hasQueuedWork
-        || LiveAllocations.Any(alloc => alloc.IsMigrating || alloc.ClientStatus == AllocClientStatus.Unknown);
+    /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>
+    private bool IsWaiting => _pendingEvals.Count > 0 || hasQueuedWork || LiveAllocations.Any(alloc => alloc.IsMigrating);
 
     private IEnumerable<RemoteAllocation> LiveAllocations => _work.Select(work => work.Alloc).Where(alloc => alloc.IsLive);
 

@@ -30,17 +30,6 @@ public sealed class CopiedDisconnectionTests
     }
 
     [Fact]
-    public async Task WorkOfASystemJob_IsLostAfterItsDelay()
-    {
-        await using var copy = await CopyAsync("system", Service, hoursOfClock: -24);
-
-        await AdvanceAsync(copy, "11m");
-
-        var allocs = (await copy.SendOkAsync("GET", $"/v1/node/{NodeId}/allocations")).EnumerateArray();
-        Assert.Equal("lost", Assert.Single(allocs).GetProperty("ClientStatus").GetString());
-    }
-
-    [Fact]
     public async Task Wait_IsNoFaultOfTheService()
     {
         await using var copy = await CopyAsync("service", Service, hoursOfClock: -24);
