@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Hosting;
+using NomadNodes.Testing.Control;
 using NomadNodes.Testing.Tests.Hosts;
 using static NomadNodes.Testing.Tests.Hosts.HostKit;
 
@@ -31,17 +32,25 @@ public sealed class HostCallTests
     public async Task RequestToTheServiceItself_IsNoCall()
     {
         await using var rig = await CallRig.StartAsync();
-        var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
-        builder.Services.AddNomadToEntryPoint(rig.Nomad, useClock: true);
-        await using var app = builder.Build();
-        app.Run(_ => Task.CompletedTask);
-        await app.StartAsync();
+        await using var app = await StartOnKestrelAsync(rig);
         using var client = new HttpClient();
 
         await rig.RunCallAsync(stop => client.GetStringAsync(app.Urls.Single(), stop), deadline: TimeSpan.FromHours(1));
 
         Assert.Equal(0, rig.Nomad.Link.Clock.Calls.Changes);
+    }
+
+    [Fact]
+    public async Task PortOfADisposedService_BelongsToAnotherServer()
+    {
+        await using var rig = await CallRig.StartAsync();
+        var app = await StartOnKestrelAsync(rig);
+        var endpoint = Endpoint.Of(new Uri(app.Urls.Single()));
+        var before = rig.Nomad.Link.Clock.Calls.IsService(endpoint);
+
+        await app.DisposeAsync();
+
+        Assert.Equal((true, false), (before, rig.Nomad.Link.Clock.Calls.IsService(endpoint)));
     }
 
     [Fact]
@@ -67,6 +76,17 @@ public sealed class HostCallTests
         await rig.Nomad.Clock.RunAsync(host.StartAsync());
 
         Assert.Empty(rig.ReachedLimits);
+    }
+
+    private static async Task<WebApplication> StartOnKestrelAsync(CallRig rig)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        builder.Services.AddNomadToEntryPoint(rig.Nomad, useClock: true);
+        var app = builder.Build();
+        app.Run(_ => Task.CompletedTask);
+        await app.StartAsync();
+        return app;
     }
 
     private static IHost HostWith(CallRig rig, Place place, MockCloud cloud) =>

@@ -7,7 +7,7 @@ internal sealed class ServiceCalls(LinkTarget cluster)
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<string, CalledServer> _servers = [];
     private readonly Dictionary<Guid, CalledServer> _open = [];
-    private readonly HashSet<int> _portsOfService = [];
+    private readonly List<int> _portsOfService = [];
     private IReadOnlyCollection<string> _knownToWait = [];
     private volatile int _changes;
 
@@ -47,7 +47,19 @@ internal sealed class ServiceCalls(LinkTarget cluster)
     {
         lock (_lock)
         {
-            _portsOfService.UnionWith(ports);
+            _portsOfService.AddRange(ports);
+        }
+    }
+
+    /// <summary>Notes that a host has ended, so a mock can get its ports.</summary>
+    public void RemovePortsOfService(IEnumerable<int> ports)
+    {
+        lock (_lock)
+        {
+            foreach (var port in ports)
+            {
+                _portsOfService.Remove(port);
+            }
         }
     }
 
