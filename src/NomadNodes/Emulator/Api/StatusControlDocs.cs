@@ -12,7 +12,7 @@ internal static class StatusControlDocs
         [
             ControlDocs.Response(
                 "The status of the server.",
-                """{"Version": "0.22.0", "NomadVersion": "2.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00", "Elapsed": "4s", "Waits": "real", "ResetUnixMs": 1795320688000}, "Uptime": "4.0s", "Requests": {"Count": 3, "Unknown": {}}, "Links": ["/v1/nodes"]}"""),
+                """{"Version": "0.23.0", "NomadVersion": "2.0", "Edition": "enterprise", "Simulation": "auto", "Acl": false, "Index": 21, "Counts": {"Nodes": 12, "NodePools": 4}, "Clock": {"Mode": "real", "Scale": 1, "Now": "2026-11-22T04:11:28+00:00", "Elapsed": "4s", "Waits": "real", "ResetUnixMs": 1795320688000}, "Uptime": "4.0s", "Requests": {"Count": 3, "Unknown": {}}, "Links": ["/v1/nodes"]}"""),
             ControlDocs.Rejected,
         ],
         Details = """
