@@ -378,6 +378,18 @@ class ExportWithFailedDriver(Export):
     file = export_of("0.21.0")
 
 
+class ExportWithUnknownWork(Export):
+    """The file that `nomadnodes export --keep team` of 0.22.0 has written. The job "remote" runs on a disconnected node."""
+
+    file = export_of("0.22.0")
+
+    def test_unknown_work_is_lost_after_its_delay(self) -> None:
+        self.load(self.file)
+        self.get("/v1/job/remote/allocations", [{"ClientStatus": "unknown"}])
+        self.advance("61m")
+        self.get("/v1/job/remote/allocations", [{"ClientStatus": "lost"}])
+
+
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--program", required=True, help="the server's executable")
