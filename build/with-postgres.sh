@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs a command beside a temporary PostgreSQL on loopback, whose connection string is in TEST_POSTGRES. The tests of Npgsql need it.
 # It runs in the root of the repository.
-# Usage: build/with-postgres.sh dotnet test tests/NomadNodes.Testing.Tests -c Release --filter NpgsqlCallTests
+# Usage: build/with-postgres.sh dotnet test tests/NomadNodes.Testing.Tests -c Release --filter Npgsql
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source build/common.sh

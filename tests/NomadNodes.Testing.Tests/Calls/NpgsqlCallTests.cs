@@ -1,24 +1,17 @@
-using System.Diagnostics;
 using System.Security.Cryptography;
 using NomadNodes.Testing.Control;
-using NomadNodes.Tests.Support;
 using Npgsql;
+using static NomadNodes.Testing.Tests.Calls.Postgres;
 
 namespace NomadNodes.Testing.Tests.Calls;
 
-/// <summary>A clock run waits for the commands of Npgsql. These tests need the server of <c>build/with-postgres.sh</c>.</summary>
+/// <summary>A clock run waits for the commands of Npgsql. tests/NomadNodes.OldNpgsql.Tests also runs these tests with Npgsql 8.</summary>
 public sealed class NpgsqlCallTests
 {
-    private const string NeedsServer = "It needs PostgreSQL. Run the tests with build/with-postgres.sh.";
-
-    private static readonly string? ConnectionString = Environment.GetEnvironmentVariable("TEST_POSTGRES");
-
     // A command that takes this advisory lock lasts for as long as the test holds it.
     private readonly int _lock = RandomNumberGenerator.GetInt32(int.MaxValue);
 
-    public static bool HasServer => ConnectionString is not null;
-
-    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
+    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer), SkipType = typeof(Postgres))]
     public async Task SlowCommand_KeepsTheClock()
     {
         await using var rig = await CallRig.StartAsync();
@@ -31,40 +24,7 @@ public sealed class NpgsqlCallTests
         Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock);
     }
 
-    [Theory(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task CommandThatOpensASlowConnection_KeepsTheClock_WithoutAnActivity(bool hasPool)
-    {
-        await using var rig = await CallRig.StartAsync();
-        // The first opening of a process compiles much of Npgsql.
-        await using var warm = await OpenPoolAsync(size: 1);
-        List<Activity?> activities = [];
-        await using var database = new NpgsqlDataSourceBuilder($"{ConnectionString};Pooling={hasPool}")
-            .UsePhysicalConnectionInitializer(_ => { }, _ =>
-            {
-                activities.Add(Activity.Current);
-                return rig.WorkAsync(CallRig.Slow);
-            })
-            .Build();
-
-        Assert.Equal(TimeSpan.Zero, await rig.RunCallAsync(stop => TakeTheLockAsync(database, stop)));
-        Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock);
-        Assert.Equal([null], activities);
-    }
-
-    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
-    public async Task OpeningOfAPooledConnection_Ends_WithoutACommand()
-    {
-        await using var rig = await CallRig.StartAsync();
-        _ = rig.Nomad.Clock.Provider;
-
-        await using var database = await OpenPoolAsync(size: 1);
-
-        Assert.Equal((false, 2), (rig.Nomad.Link.Clock.Calls.KeepTheClock, rig.Nomad.Link.Clock.Calls.Changes));
-    }
-
-    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
+    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer), SkipType = typeof(Postgres))]
     public async Task TestsThatShareAFullPool_WaitOnlyForTheirOwnCommands()
     {
         await using var first = await CallRig.StartAsync();
@@ -83,7 +43,7 @@ public sealed class NpgsqlCallTests
         Assert.All([first, second], rig => Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock));
     }
 
-    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
+    [Fact(Skip = NeedsServer, SkipUnless = nameof(HasServer), SkipType = typeof(Postgres))]
     public async Task FailedCommand_Ends()
     {
         await using var rig = await CallRig.StartAsync();
@@ -95,20 +55,7 @@ public sealed class NpgsqlCallTests
         Assert.Equal((false, 2), (rig.Nomad.Link.Clock.Calls.KeepTheClock, rig.Nomad.Link.Clock.Calls.Changes));
     }
 
-    [Fact]
-    public async Task FailedOpening_EndsWithItsTest()
-    {
-        await using var rig = await CallRig.StartAsync();
-        using var closed = new ClosedPort();
-        await using var database = NpgsqlDataSource.Create($"Host=127.0.0.1;Port={closed.Address.Port};Username=tests");
-        await rig.RunCallAsync(stop => Assert.ThrowsAsync<NpgsqlException>(() => database.OpenConnectionAsync(stop).AsTask()));
-
-        await rig.Nomad.State.ResetAsync();
-
-        Assert.False(rig.Nomad.Link.Clock.Calls.KeepTheClock);
-    }
-
-    [Theory(Skip = NeedsServer, SkipUnless = nameof(HasServer))]
+    [Theory(Skip = NeedsServer, SkipUnless = nameof(HasServer), SkipType = typeof(Postgres))]
     [InlineData(null)]
     [InlineData("orders")]
     public async Task CommandThatOnlyWaits_IsGivenUp_AndNamed(string? name)
@@ -122,18 +69,6 @@ public sealed class NpgsqlCallTests
         var server = name is null ? $"PostgreSQL at {holder.Host}:{holder.Port}" : "the data source orders of Npgsql";
         Assert.Equal(CallRig.Deadline, passed);
         Assert.Contains($"waiting for {server}, whose", Assert.Single(rig.ReachedLimits));
-    }
-
-    /// <summary>Creates a pool whose connections are open, so that a test sees only its commands.</summary>
-    private static async Task<NpgsqlDataSource> OpenPoolAsync(int size, string? name = null)
-    {
-        var database = new NpgsqlDataSourceBuilder($"{ConnectionString};Maximum Pool Size={size}") { Name = name }.Build();
-        foreach (var connection in await Task.WhenAll(Enumerable.Range(0, size).Select(_ => database.OpenConnectionAsync().AsTask())))
-        {
-            await connection.DisposeAsync();
-        }
-
-        return database;
     }
 
     private async Task<NpgsqlConnection> HoldTheLockAsync(NpgsqlDataSource database)
