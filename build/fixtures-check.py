@@ -116,7 +116,7 @@ def check_git_url(scratch: Path, clone: Path, programs: Path, description_of_whe
 
 def check_module(scratch: Path, programs: Path) -> None:
     project = Project(scratch / "with-module", "go.md", path=f"{programs}{os.pathsep}{os.environ['PATH']}")
-    # These files show that the module works with an older Go, too. The other tests need Go 1.25, so OtherLanguagesTests runs them.
+    # These files show that the module works with an older Go, too. The other tests need Go 1.25, so GoGuideTests runs them.
     for name in {block.file for block in project.files} - {"drain.go", "run_test.go"}:
         (project.folder / name).unlink()
     for line in re.findall(r"(?m)^go mod .*", project.guide):

@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using NomadNodes.Testing;
 
 namespace FleetKeeper.Tests;
@@ -6,26 +5,31 @@ namespace FleetKeeper.Tests;
 /// <summary>The upgrade of a fleet, with a failure at one request in each run.</summary>
 public sealed class KeeperSweepTests
 {
-    /// <summary>The whole sweep takes longer. Set the variable FULL_SUITE to true for it, as CI does.</summary>
-    private static readonly bool IsWhole = Environment.GetEnvironmentVariable("FULL_SUITE") == "true";
-
     [Fact]
-    public async Task Upgrade_SurvivesEachFailure()
+    public async Task Upgrade_SurvivesALostResponseAndACrash()
     {
         var result = await NomadSweep.RunAsync(UpgradeAsync, o =>
         {
-            if (!IsWhole)
-            {
-                o.Failures = [SweepFailures.Lost, SweepFailures.CrashAfter];
-                o.Depth = 1;
-            }
+            o.Failures = [SweepFailures.Lost, SweepFailures.CrashAfter];
+            o.Depth = 1;
         });
 
         Assert.Contains("WRITE /v1/node/:id/purge#1:crash-after", result.Passed);
     }
 
+    /// <summary>The whole sweep takes longer. Its trait lets a filter leave it out: <c>dotnet test --filter Level!=Release</c>.</summary>
+    [Fact]
+    [Trait("Level", "Release")]
+    public async Task Upgrade_SurvivesEachFailure()
+    {
+        var result = await NomadSweep.RunAsync(UpgradeAsync);
+
+        Assert.Contains("WRITE /v1/node/:id/purge#1:crash-after", result.Passed);
+    }
+
     /// <summary>HttpClient.Timeout measures real time, so only a response that is slow in real time reaches it.</summary>
-    [FullSuiteFact]
+    [Fact]
+    [Trait("Level", "Release")]
     public Task Upgrade_SurvivesARealTimeout() => NomadSweep.RunAsync(UpgradeAsync, o =>
     {
         o.RealTime = true;
@@ -48,13 +52,5 @@ public sealed class KeeperSweepTests
         await nomad.History.ShouldHaveDrainedAtMostAsync(1);
         await nomad.History.ShouldHaveRunAtLeastAsync("web", 3);
         await nomad.History.ShouldHaveDrainedBeforeRemovalAsync();
-    }
-
-    [AttributeUsage(AttributeTargets.Method)]
-    private sealed class FullSuiteFactAttribute : FactAttribute
-    {
-        public FullSuiteFactAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
-            : base(file, line) =>
-            Skip = IsWhole ? null : "It runs with FULL_SUITE=true.";
     }
 }

@@ -8,11 +8,12 @@ namespace NomadNodes.Conformance;
 /// A recording must not race the scheduler, because the time of a server in another process cannot be held. Here the scheduler always acts
 /// before the next request, as it does for a slow client.
 /// </summary>
+[Trait("Level", "Release")]
 public sealed class SlowClientTests(SlowClientReplays replays) : IClassFixture<SlowClientReplays>
 {
     public static TheoryData<string> Recordings => [.. SlowClientReplays.Recordings.Select(one => one.Id)];
 
-    [FullSuiteTheory]
+    [Theory]
     [MemberData(nameof(Recordings))]
     public async Task Responses_AreAsRecorded(string recording)
     {

@@ -9,7 +9,6 @@ namespace NomadNodes.Testing.Tests;
 /// <summary>
 /// Follows the .NET guides: compiles their files at each "dotnet test", and runs their test, which must fail or pass as the page shows.
 /// </summary>
-[Trait("Suite", "Full")]
 public sealed class GuideTests
 {
     internal const string Autoscaler = "../samples/Autoscaler/README.md";
@@ -34,10 +33,10 @@ public sealed class GuideTests
     ];
 
     [Fact]
-    [Trait("Suite", "Plain")]
     public Task FirstTest_FailsAsThePageShows_AndThenPasses() => Test_FailsAsThePageShows_AndThenPasses("first-test.md");
 
     [Theory]
+    [Trait("Level", "Landing")]
     [InlineData(Autoscaler)]
     [InlineData("sweep.md")]
     public async Task Test_FailsAsThePageShows_AndThenPasses(string page)
@@ -53,6 +52,7 @@ public sealed class GuideTests
 
     /// <summary>A tick is 100 ns, so this deadline is 18 s.</summary>
     [Fact]
+    [Trait("Level", "Landing")]
     public Task FirstTest_FindsADeadlineInTicks()
     {
         var run = Guide.RunsOf("first-test.md")[^1].With("Maintenance.cs", "3_600_000_000_000", "TimeSpan.FromMinutes(30).Ticks");
@@ -60,20 +60,24 @@ public sealed class GuideTests
     }
 
     [Fact]
+    [Trait("Level", "Release")]
     public Task FirstTest_SurvivesALongDrain() => FollowAsync(FirstTestWithALongDrain());
 
     [Fact]
+    [Trait("Level", "Release")]
     public Task FirstTest_TimesOutInALongDrain_WithoutItsWait() =>
         FollowAsync(FirstTestWithALongDrain().With("Maintenance.cs", "&wait=1m", "") with { Failure = "HttpClient.Timeout" });
 
     /// <summary>The batch job of the clutter makes the drain last until its deadline.</summary>
     [Fact]
+    [Trait("Level", "Release")]
     public Task Autoscaler_SurvivesALongDrain() => FollowAsync(Guide.RunsOf(Autoscaler)[^1]
         .With("Autoscaler.cs", "FromMinutes(5)", "FromMinutes(10)")
         .With("AutoscalerTests.cs", "FromMinutes(10)", "FromMinutes(15)"));
 
     /// <summary>The backup starts during the drain, and runs on the other node.</summary>
     [Fact]
+    [Trait("Level", "Release")]
     public Task Sweep_SurvivesALongDrain() => FollowAsync(Guide.RunsOf("sweep.md")[^1]
         .With("BackupTests.cs", "using var http", """
             var node = await nomad.Nodes.AddAsync();

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Text;
 using NomadNodes.Filtering.Tests.Samples;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Filtering.Tests.Hostile;
 
@@ -11,28 +10,34 @@ public sealed class HostileInputTests
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void TryParse_GivesTreeOrError_IfInputIsTokensInAnyOrder(int seed)
+    [InlineData(1, 2_500)]
+    [InlineData(2, 2_500)]
+    [InlineData(1, 25_000, Traits = ["Level", "Release"])]
+    [InlineData(2, 25_000, Traits = ["Level", "Release"])]
+    public void TryParse_GivesTreeOrError_IfInputIsTokensInAnyOrder(int seed, int cases)
     {
         var generator = new FilterGenerator(new Random(seed));
-        Generate(FullSuite.Cases(quick: 2_500, full: 25_000), () => IsTreeOrError(Encoding.UTF8.GetBytes(generator.Tokens())));
+        Generate(cases, () => IsTreeOrError(Encoding.UTF8.GetBytes(generator.Tokens())));
     }
 
     [Theory]
-    [InlineData(5)]
-    [InlineData(6)]
-    public void TryParse_GivesTreeOrError_IfInputIsAFilterWithMistakes(int seed)
+    [InlineData(5, 2_000)]
+    [InlineData(6, 2_000)]
+    [InlineData(5, 20_000, Traits = ["Level", "Release"])]
+    [InlineData(6, 20_000, Traits = ["Level", "Release"])]
+    public void TryParse_GivesTreeOrError_IfInputIsAFilterWithMistakes(int seed, int cases)
     {
         var generator = new FilterGenerator(new Random(seed));
-        Generate(FullSuite.Cases(quick: 2_000, full: 20_000), () => IsTreeOrError(generator.Mutated()));
+        Generate(cases, () => IsTreeOrError(generator.Mutated()));
     }
 
-    [Fact]
-    public void TryParse_GivesTreeOrError_IfInputIsRandomBytes()
+    [Theory]
+    [InlineData(7_000)]
+    [InlineData(70_000, Traits = ["Level", "Release"])]
+    public void TryParse_GivesTreeOrError_IfInputIsRandomBytes(int cases)
     {
         var random = new Random(7);
-        Generate(FullSuite.Cases(quick: 7_000, full: 70_000), () =>
+        Generate(cases, () =>
         {
             var bytes = new byte[random.Next(40)];
             random.NextBytes(bytes);

@@ -1,6 +1,5 @@
 using System.Text;
 using NomadNodes.Filtering.Patterns;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Filtering.Tests.Hostile;
 
@@ -15,11 +14,13 @@ public sealed class PatternFuzzTests
 
     private static readonly string[] Texts = ["", "a", "ab", "aab", "öa", "a b", "😀", "a\nb", "kK", "A1_", "bbaö", "\n"];
 
-    [Fact]
-    public void Parse_GivesTreeOrError_IfPatternIsRandom()
+    [Theory]
+    [InlineData(5_000)]
+    [InlineData(50_000, Traits = ["Level", "Release"])]
+    public void Parse_GivesTreeOrError_IfPatternIsRandom(int cases)
     {
         var random = new Random(21);
-        for (var i = 0; i < FullSuite.Cases(quick: 5_000, full: 50_000); i++)
+        for (var i = 0; i < cases; i++)
         {
             var pattern = Make(random, 12);
             var node = PatternParser.Parse(pattern, out var error);
@@ -27,11 +28,13 @@ public sealed class PatternFuzzTests
         }
     }
 
-    [Fact]
-    public void IsMatch_AgreesWithNaiveMatcher_IfPatternIsRandom()
+    [Theory]
+    [InlineData(150)]
+    [InlineData(1_500, Traits = ["Level", "Release"])]
+    public void IsMatch_AgreesWithNaiveMatcher_IfPatternIsRandom(int cases)
     {
         var random = new Random(22);
-        for (var compared = 0; compared < FullSuite.Cases(quick: 150, full: 1_500);)
+        for (var compared = 0; compared < cases;)
         {
             var pattern = Make(random, 7);
             if (PatternParser.Parse(pattern, out _) is not { } node)

@@ -1,15 +1,16 @@
 using NomadNodes.Filtering.Tests.Samples;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Filtering.Tests.Hostile;
 
 public sealed class RoundTripTests
 {
-    [Fact]
-    public void ToString_MeansTheSame_IfParsedAgain()
+    [Theory]
+    [InlineData(200)]
+    [InlineData(2_000, Traits = ["Level", "Release"])]
+    public void ToString_MeansTheSame_IfParsedAgain(int cases)
     {
         var generator = new FilterGenerator(new Random(11));
-        for (var i = 0; i < FullSuite.Cases(quick: 200, full: 2_000); i++)
+        for (var i = 0; i < cases; i++)
         {
             var source = generator.Valid();
             var expression = Filter.Parse(source);

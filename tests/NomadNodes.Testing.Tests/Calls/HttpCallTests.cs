@@ -35,7 +35,8 @@ public sealed class HttpCallTests
         Assert.Equal(TimeSpan.Zero, passed);
     }
 
-    [FullSuiteFact]
+    [Fact]
+    [Trait("Level", "Landing")]
     public async Task RequestToAnotherProcess_KeepsTheClock()
     {
         using var process = await ServerProcess.StartAsync();

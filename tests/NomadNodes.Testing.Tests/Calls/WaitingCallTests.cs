@@ -135,7 +135,7 @@ public sealed class WaitingCallTests
     }
 
     [Fact]
-    [Trait("Suite", "Full")]
+    [Trait("Level", "Landing")]
     public async Task Sweep_WaitsForALongPollOnlyInItsCleanRun_AndNamesIt()
     {
         await using var queue = await MockCloud.StartAsync(MockCloud.HangAsync);

@@ -5,7 +5,7 @@ using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
 /// <summary>Runs the section "Cancel a drain" of docs/false-passes.md with two nodes.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class CancelledDrainTests
 {
     private const string Hangs = "there is no drain-started";

@@ -7,7 +7,7 @@ using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
 /// <summary>Runs the section "Disconnect a node" of docs/false-passes.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class DisconnectedNodeTests
 {
     private const string Removed = "removed-while-running";

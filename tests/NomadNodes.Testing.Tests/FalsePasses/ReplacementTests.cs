@@ -7,7 +7,7 @@ using static NomadNodes.Testing.Tests.FalsePasses.Verdict;
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
 /// <summary>Runs the section "Wait for replacements" of docs/false-passes.md, and the rows of its table.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ReplacementTests
 {
     private const string TwoAreMissing = "never to run fewer than 2";

@@ -4,7 +4,7 @@ using NomadNodes.Settings;
 namespace NomadNodes.Testing.Tests.FalsePasses;
 
 /// <summary>Runs the row "Your service never has to undo its work" of docs/false-passes.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class UndoTests
 {
     public enum Undo

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Hosting;
-using NomadNodes.Tests.Support;
 using static NomadNodes.Testing.Tests.Hosts.HostKit;
 
 namespace NomadNodes.Testing.Tests.Hosts;
@@ -27,16 +26,17 @@ public sealed class HostStyleTests
         StopsTheApplicationAndGoesOn,
     }
 
-    [Fact]
-    public async Task WritesAndOutcome_AreThoseOfTheFramework()
+    /// <summary>The stride shares no factor with a dimension, so the quick row has each value of each.</summary>
+    [Theory]
+    [InlineData(5)]
+    [InlineData(1, Traits = ["Level", "Release"])]
+    public async Task WritesAndOutcome_AreThoseOfTheFramework(int stride)
     {
         var styles =
             from place in Enum.GetValues<Place>().Except([Place.Disposal])
             from token in Enum.GetValues<Token>()
             from end in Enum.GetValues<End>()
             select new Style(place, token, end);
-        // The stride shares no factor with a dimension, so the quick run has each value of each.
-        var stride = FullSuite.Cases(quick: 5, full: 1);
         ConcurrentQueue<string> differences = [];
 
         // The runs mostly wait.

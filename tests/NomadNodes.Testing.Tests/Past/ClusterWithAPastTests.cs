@@ -4,7 +4,6 @@ using NomadNodes.Testing.Handles;
 namespace NomadNodes.Testing.Tests.Past;
 
 /// <summary>Calls each method of the handles that arranges or waits, twice, in a cluster that has a past.</summary>
-[Trait("Suite", "Full")]
 public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<PastCluster>
 {
     private static readonly string[] Reads =
@@ -16,7 +15,7 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     private static readonly HandleCall[] Calls =
         [.. NodeCalls.All, .. PoolCalls.All, .. JobCalls.All, .. AllocationCalls.All, .. ClockCalls.All, .. ServerCalls.All];
 
-    // These calls depend most on the past, so they run without the full suite, too.
+    // These calls depend most on the past, so they run at each level.
     private static readonly string[] Plain = ["Pools.UseAsync", "Nodes.ScaleAsync", "Allocations.SetStatusAsync", "default/agent"];
 
     public static TheoryData<string> PlainNames => [.. Calls.Select(call => call.Name).Where(IsPlain)];
@@ -24,7 +23,6 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     public static TheoryData<string> OtherNames => [.. Calls.Select(call => call.Name).Where(name => !IsPlain(name))];
 
     [Fact]
-    [Trait("Suite", "Plain")]
     public void EachMethodThatArrangesOrWaits_HasACall()
     {
         var methods = typeof(NodesHandle).Assembly.GetExportedTypes()
@@ -38,11 +36,11 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     }
 
     [Theory]
-    [Trait("Suite", "Plain")]
     [MemberData(nameof(PlainNames))]
     public Task CallThatReadsThePast_HasItsEffectTwice_AndChangesNothingElse(string name) => CallTwiceAsync(name);
 
     [Theory]
+    [Trait("Level", "Release")]
     [MemberData(nameof(OtherNames))]
     public Task OtherCall_HasItsEffectTwice_AndChangesNothingElse(string name) => CallTwiceAsync(name);
 

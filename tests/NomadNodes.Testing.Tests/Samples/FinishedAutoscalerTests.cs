@@ -7,7 +7,7 @@ using NomadNodes.Tests.Documents.Guides;
 namespace NomadNodes.Testing.Tests.Samples;
 
 /// <summary>The finished service of samples/Autoscaler does no harm when it removes one of two machines, which is busy.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class FinishedAutoscalerTests : IAsyncLifetime
 {
     private const string SlowCloud = """

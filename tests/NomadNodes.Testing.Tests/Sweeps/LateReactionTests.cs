@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using NomadNodes.Tests.Support;
 using static NomadNodes.Testing.Tests.SweepKit;
 
 namespace NomadNodes.Testing.Tests;
@@ -44,7 +43,8 @@ public sealed class LateReactionTests
         Assert.Contains($"{StillSet} The last RunUntilAsync went on for only 2 minutes", report, StringComparison.Ordinal);
     }
 
-    [FullSuiteFact]
+    [Fact]
+    [Trait("Level", "Landing")]
     public async Task RetryInRealTime_IsAwaited_BeyondTheRunTimeout()
     {
         var backup = new Backup(TimeSpan.FromSeconds(45)) { HasToken = true, IsInRealTime = true };

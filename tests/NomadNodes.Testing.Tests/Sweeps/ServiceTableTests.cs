@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using NomadNodes.Tests.Support;
 using static NomadNodes.Testing.Tests.SweepKit;
 
 namespace NomadNodes.Testing.Tests;
@@ -35,8 +34,12 @@ public sealed class ServiceTableTests
             string[] methods = ["RunUntil", "Run", "RunUntilUnnamed", "RunFor"];
             foreach (var style in Enum.GetValues<Style>())
             {
-                // Without the full suite, each style gets one method.
-                Array.ForEach(FullSuite.IsOn ? methods : [methods[(int)style % methods.Length]], method => rows.Add(style, method));
+                var first = methods[(int)style % methods.Length];
+                rows.Add(style, first);
+                foreach (var method in methods.Except([first]))
+                {
+                    rows.Add(new TheoryDataRow<Style, string>(style, method).WithTrait("Level", "Release"));
+                }
             }
 
             return rows;
@@ -60,7 +63,8 @@ public sealed class ServiceTableTests
     public Task OnlyRun_HasTheSameResult() => ShouldFailAsync(
         SweepAsync(new Service(Style.Task, "RunUntil", Bug.RepeatsTheBackup), o => o.Only = "WRITE /v1/job/:id/dispatch#1:lost"), "lost");
 
-    [FullSuiteFact]
+    [Fact]
+    [Trait("Level", "Release")]
     public Task WithTimersInRealTime_OnlyTheWrongServicesFail()
     {
         (Service Service, string[] Swept, string[] Failed)[] rows =

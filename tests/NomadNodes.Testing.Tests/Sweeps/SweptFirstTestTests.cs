@@ -3,7 +3,7 @@ using NomadNodes.Tests.Documents.Guides;
 namespace NomadNodes.Testing.Tests;
 
 /// <summary>Sweeps the test of docs/first-test.md as docs/sweep.md advises.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class SweptFirstTestTests
 {
     private const string Test = "MaintenanceTests.cs";

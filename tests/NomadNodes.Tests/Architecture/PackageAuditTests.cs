@@ -8,7 +8,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Architecture;
 
 /// <summary>Restores a project with our build settings. Its only package has an advisory in a local audit source.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class PackageAuditTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("nomadnodes-audit-");

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Architecture;
 
 /// <summary>Our CI runs the analyzers and fails on a warning. The builds of users do neither.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class StrictBuildTests
 {
     private static readonly string[] Switches = ["RunAnalyzersDuringBuild", "TreatWarningsAsErrors"];

@@ -77,17 +77,18 @@ public sealed class ExtremeValueTests : IAsyncLifetime
         Assert.Empty(_log);
     }
 
-    [Fact]
-    public async Task ImportedState_KeepsWorking_WhateverItsValuesAre()
+    /// <summary>A release tries all times: they are few, and the simulation calculates with them.</summary>
+    [Theory]
+    [InlineData(7, 5, 3)]
+    [InlineData(int.MaxValue, 30, 10, Traits = ["Level", "Release"])]
+    public async Task ImportedState_KeepsWorking_WhateverItsValuesAre(int times, int numbers, int texts)
     {
         var state = await CreateStateAsync();
         var found = new List<string>();
         var accepted = 0;
-        var (numbers, texts, times) = (VariantsOf(state, Numbers), VariantsOf(state, Texts), VariantsOf(state, Times));
-        // The full suite tries all times: they are few, and the simulation calculates with them.
-        var variants = Histories.Some(times, quick: 7, full: times.Count)
-            .Concat(Histories.Some(numbers, quick: 5, full: 30))
-            .Concat(Histories.Some(texts, quick: 3, full: 10));
+        var variants = Histories.Some(VariantsOf(state, Times), times)
+            .Concat(Histories.Some(VariantsOf(state, Numbers), numbers))
+            .Concat(Histories.Some(VariantsOf(state, Texts), texts));
         foreach (var (name, value) in variants)
         {
             accepted += await TryAsync(Replace(state, name, value), $"{name}: {value[..Math.Min(value.Length, 40)]}", found) ? 1 : 0;

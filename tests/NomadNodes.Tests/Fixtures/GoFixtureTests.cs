@@ -2,7 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Fixtures;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class GoFixtureTests : LanguageFixtureTests
 {
     private static readonly string[] GoTest = ["go", "test", "-count=1", "-v", "-vet=off"];
@@ -29,9 +29,11 @@ public sealed class GoFixtureTests : LanguageFixtureTests
     public Task ServerOfExec_IsUsed_WithAControlTokenAndTls() => RunUnderExecWithATokenAndTlsAsync();
 
     [ToolsFact("go")]
+    [Trait("Level", "Release")]
     public Task ServerOfExec_IsUsed_WithGeneratedCertificates() => RunUnderExecWithGeneratedCertificatesAsync();
 
     [ToolsFact("go")]
+    [Trait("Level", "Release")]
     public Task ServerOfExec_IsUsed_WithAServerNameAndACaFolder() => RunUnderExecWithAServerNameAndACaFolderAsync();
 
     [ToolsFact("go")]

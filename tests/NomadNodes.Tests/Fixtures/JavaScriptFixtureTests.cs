@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Fixtures;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class JavaScriptFixtureTests
 {
     [ToolsFact("node")]

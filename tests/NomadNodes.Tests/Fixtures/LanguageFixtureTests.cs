@@ -215,6 +215,7 @@ public abstract class LanguageFixtureTests : IDisposable
     private void AssertFailures(string output)
     {
         AssertVerdicts(output);
+        TestRunnerOutput.ShouldHaveNoSkips(output);
         Assert.Contains("Did you mean per_page?", output, StringComparison.Ordinal);
         Assert.Matches(@"no hints, but found 1:\s+(E\s+)?unread-page", output);
         Assert.Contains("no drain has completed", output, StringComparison.Ordinal);

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Fixtures;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class PythonFixtureTests : LanguageFixtureTests
 {
     [ToolsFact("pytest")]
@@ -28,9 +28,11 @@ public sealed class PythonFixtureTests : LanguageFixtureTests
     public Task ServerOfExec_IsUsed_WithAControlTokenAndTls() => RunUnderExecWithATokenAndTlsAsync();
 
     [ToolsFact("pytest")]
+    [Trait("Level", "Release")]
     public Task ServerOfExec_IsUsed_WithGeneratedCertificates() => RunUnderExecWithGeneratedCertificatesAsync();
 
     [ToolsFact("pytest")]
+    [Trait("Level", "Release")]
     public Task ServerOfExec_IsUsed_WithAServerNameAndACaFolder() => RunUnderExecWithAServerNameAndACaFolderAsync();
 
     [ToolsFact("pytest")]

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Fixtures;
 
 /// <summary>With ACLs, each fixture takes the lasting management token of a seed, which has no bootstrap left.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class SeededTokenTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
@@ -22,7 +22,7 @@ public sealed class SeededTokenTests : IDisposable
         await File.WriteAllTextAsync(Path.Combine(_directory.Path, "go.mod"), "module nomadtest\n\ngo 1.19\n");
         TestData.CopyGoFixtureTo(_directory.Path);
 
-        await AssertPassesAsync("go", "test", "-count=1", "-vet=off");
+        await AssertPassesAsync("go", "test", "-count=1", "-v", "-vet=off");
     }
 
     [ToolsFact("node")]
@@ -36,5 +36,6 @@ public sealed class SeededTokenTests : IDisposable
         var (code, output) = await Command.RunAsync(Command.TestRunnerLimit, _directory.Path, environment, command);
 
         Assert.True(code == 0, output);
+        TestRunnerOutput.ShouldHaveNoSkips(output);
     }
 }

@@ -8,7 +8,7 @@ namespace NomadNodes.Tests.Fixtures;
 /// Sweeps right and wrong workers in Python and Go, with the options that the guide advises. Each worker must start exactly one backup.
 /// The variable STYLE gives it its bug and its kind of pause.
 /// </summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class WorkerTableTests
 {
     private static readonly Row[] OnTheClock = [new("right", "errors,lost", Failed: ""), new("repeats", "lost", Failed: "lost")];
@@ -22,7 +22,14 @@ public sealed class WorkerTableTests
     ];
 
     [ToolsFact("pytest", "go", "env")]
-    public async Task OnlyTheWrongWorkersFail()
+    public Task OnTheClock_OnlyTheWrongWorkersFail() => SweepGroupsAsync(OnTheClock.Chunk(1));
+
+    /// <summary>These rows mostly wait, so they run together.</summary>
+    [ToolsFact("pytest", "go", "env")]
+    [Trait("Level", "Release")]
+    public Task InRealTime_OnlyTheWrongWorkersFail() => SweepGroupsAsync([InRealTime]);
+
+    private static async Task SweepGroupsAsync(IEnumerable<Row[]> groups)
     {
         using var directory = new AgentDirectory();
         TestData.CopyGoFixtureTo(Path.Combine(directory.Path, "nomadtest"));
@@ -32,8 +39,6 @@ public sealed class WorkerTableTests
         var build = await RunAsync(directory, "go", "test", "-c", "-vet=off", "-o", "backup.exe");
         Assert.True(build.Code == 0, build.Output);
 
-        // The rows in real time mostly wait, so they run together.
-        Row[][] groups = [.. OnTheClock.Chunk(1), FullSuite.IsOn ? InRealTime : []];
         foreach (var rows in groups)
         {
             await Task.WhenAll(rows.SelectMany(_ => new[] { "pytest", "./backup.exe" }, (row, test) => SweepAsync(directory, row, test)));

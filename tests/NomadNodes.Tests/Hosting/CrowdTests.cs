@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using NomadNodes.Tests.Simulation;
 using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Hosting;
@@ -14,7 +13,7 @@ public sealed class CrowdTests : IAsyncLifetime
     private const int Writers = 20;
 
     // Followers, watchers and writers connect at once, and macOS lets only 128 connections wait to be accepted.
-    private readonly int _readers = Histories.Count(quick: 40, full: 40);
+    private readonly int _readers = TestRounds.Or(40);
     private readonly TestServer _server = new();
     private readonly HttpClient _client = new(new SocketsHttpHandler { MaxConnectionsPerServer = int.MaxValue })
     {

@@ -15,7 +15,7 @@ public sealed class MixedRunTests
     private const int Steps = 200;
 
     /// <summary>Gets the seeds. Ten in a row start in each version, in memory and on disk.</summary>
-    public static TheoryData<int> Seeds => [.. Histories.Seeds(quick: 2, full: 10)];
+    public static TheoryData<int> Seeds => Histories.SeedRows(quick: 2, release: 10);
 
     [Theory]
     [MemberData(nameof(Seeds))]

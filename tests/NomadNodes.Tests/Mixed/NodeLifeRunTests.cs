@@ -62,7 +62,7 @@ public sealed class NodeLifeRunTests
         ([Reboot, Purge], "0s"),
     ];
 
-    public static TheoryData<int> Seeds => [.. Histories.Seeds(quick: 1, full: 4)];
+    public static TheoryData<int> Seeds => Histories.SeedRows(quick: 1, release: 4);
 
     [Fact]
     public void Calls_AreAllThatANodeHas() => Assert.Equal(

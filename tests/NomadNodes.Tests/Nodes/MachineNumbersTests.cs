@@ -16,7 +16,7 @@ public sealed class MachineNumbersTests
     private const string LocalClient = "local";
     private const long Second = 1_000_000_000;
 
-    public static TheoryData<int> Seeds => [.. Histories.Seeds(quick: 2, full: 8)];
+    public static TheoryData<int> Seeds => Histories.SeedRows(quick: 2, release: 8);
 
     [Theory]
     [MemberData(nameof(Seeds))]

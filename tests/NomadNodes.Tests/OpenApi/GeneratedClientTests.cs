@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.OpenApi;
 
 /// <summary>NSwag's default client is strict: it throws for a missing member, and for a null that the document does not name.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class GeneratedClientTests : IDisposable
 {
     private const int EndpointsOfNodesAndPools = 14;

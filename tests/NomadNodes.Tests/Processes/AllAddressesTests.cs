@@ -1,6 +1,6 @@
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class AllAddressesTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

@@ -14,11 +14,13 @@ public sealed class CrashTests : IDisposable
 
     private readonly AgentDirectory _directory = new();
 
-    [Fact]
-    public async Task EveryAcknowledgedWrite_IsThere_AfterAKill()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3, Traits = ["Level", "Landing"])]
+    public async Task EveryAcknowledgedWrite_IsThere_AfterAKill(int rounds)
     {
         var acknowledged = new ConcurrentDictionary<string, ulong>();
-        var kills = Histories.Seeds(quick: 1, full: 3).ToList();
+        var kills = Histories.Seeds(rounds).ToList();
         foreach (var round in kills)
         {
             using var agent = await AgentProcess.StartAsync(_directory, "--Seed", "empty");
@@ -31,10 +33,12 @@ public sealed class CrashTests : IDisposable
         Assert.InRange(acknowledged.Count, kills.Count * WritesBeforeTheKill, int.MaxValue);
     }
 
-    [Fact]
-    public async Task RandomHistories_KeepToTheRules_AfterEachKill()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3, Traits = ["Level", "Landing"])]
+    public async Task RandomHistories_KeepToTheRules_AfterEachKill(int rounds)
     {
-        foreach (var seed in Histories.Seeds(quick: 1, full: 3))
+        foreach (var seed in Histories.Seeds(rounds))
         {
             using (var agent = await AgentProcess.StartAsync(_directory, "--Seed", "empty", "--Clock:Mode", "manual"))
             {

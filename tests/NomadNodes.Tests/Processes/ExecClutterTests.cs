@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ExecClutterTests : IDisposable
 {
     private const string Curl = "curl -fsS --noproxy '*'";

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ExecEnvironmentTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

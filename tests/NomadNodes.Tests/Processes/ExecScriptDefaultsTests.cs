@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>What exec --script does without a further flag or field.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ExecScriptDefaultsTests : IDisposable
 {
     private const string Warned = "send 'v1/nodes?per-page=1' -o /dev/null";

@@ -2,7 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ExecScriptSweepTests : IDisposable
 {
     private readonly ScriptDirectory _scripts = new();

@@ -2,7 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ExecSweepTests : IDisposable
 {
     private const string Read = "curl -fsS --noproxy '*' -o /dev/null \"$NOMAD_ADDR/v1/nodes\"";

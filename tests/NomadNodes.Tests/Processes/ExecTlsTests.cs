@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>Runs <c>exec</c> with the setting Http:Tls:Directory.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ExecTlsTests : IDisposable
 {
     private const string PrintVariables = "env | grep -E '^NOMAD_(CA|CLIENT|TLS|SKIP)' | sort";

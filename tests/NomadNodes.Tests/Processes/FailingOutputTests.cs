@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>Each write to /dev/full fails, as one to a closed terminal does.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class FailingOutputTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

@@ -9,7 +9,7 @@ namespace NomadNodes.Tests.Processes;
 /// The server with the runtime's switches of <c>dotnet run app.cs</c>: no default resolver for JSON, and no dynamic code.
 /// build/package-check.sh runs a real program of this kind.
 /// </summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class FileBasedAppTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

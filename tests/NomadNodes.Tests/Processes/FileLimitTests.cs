@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class FileLimitTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

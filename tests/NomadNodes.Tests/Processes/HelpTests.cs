@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed partial class HelpTests
 {
     [Fact]

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>The lines that the server writes to standard output after its banner.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class LogTests : IDisposable
 {
     private const int BannerLines = 6;

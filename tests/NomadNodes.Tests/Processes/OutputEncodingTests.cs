@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>The output of the program is UTF-8, also with a locale that lacks its characters.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class OutputEncodingTests : IDisposable
 {
     private const string Text = "Zürich東京";

@@ -8,7 +8,7 @@ namespace NomadNodes.Tests.Processes;
 /// <summary>
 /// The program under the name of Nomad's own, started, waited for, used and stopped by test suites that know nothing of it.
 /// </summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class PublishedAgentTests(NomadLink nomad) : IClassFixture<NomadLink>, IDisposable
 {
     private const string Started = "==> Nomad agent started! Log data will stream in below:";

@@ -6,7 +6,7 @@ using NomadNodes.Tests.Storage;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>If the server cannot start, it prints a message without a stack trace, and its exit code is 1.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class RejectedStartTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();

@@ -3,13 +3,11 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
 public sealed class StartTests : IDisposable
 {
     private readonly AgentDirectory _directory = new();
 
     [Fact]
-    [Trait("Suite", "Plain")]
     public async Task Server_ReturnsTheDemoNodes_AndStopsOnASignal()
     {
         using var agent = await AgentProcess.StartAsync(_directory);
@@ -27,6 +25,7 @@ public sealed class StartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Level", "Landing")]
     public async Task Memory_WritesNoFile()
     {
         using var agent = await AgentProcess.StartAsync(_directory, "--Data:Directory", "");
@@ -42,6 +41,7 @@ public sealed class StartTests : IDisposable
     }
 
     [Fact]
+    [Trait("Level", "Landing")]
     public async Task DirectoryWithATilde_IsUsed_AndGetsANoteWithItsFullPath()
     {
         using var agent = await AgentProcess.StartAsync(_directory, "--Data:Directory=~/x");
@@ -55,6 +55,7 @@ public sealed class StartTests : IDisposable
     }
 
     [SystemFact(Needs.ProcFiles)]
+    [Trait("Level", "Landing")]
     public async Task EntityFramework_IsLoaded_OnlyForADataDirectory()
     {
         Assert.DoesNotMatch("(?i)EntityFramework|Sqlite", await ReadMappedFilesAsync("--Data:Directory", ""));
@@ -71,7 +72,6 @@ public sealed class StartTests : IDisposable
     }
 
     [Fact]
-    [Trait("Suite", "Plain")]
     public async Task State_IsTheSame_AfterARestart()
     {
         string before;

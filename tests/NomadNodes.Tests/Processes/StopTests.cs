@@ -2,7 +2,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Processes;
 
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class StopTests : IDisposable
 {
     private const int Readers = 20;

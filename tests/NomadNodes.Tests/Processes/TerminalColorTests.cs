@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Processes;
 
 /// <summary>The program cannot know the background of a terminal, so it keeps the terminal's own colour of text.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class TerminalColorTests : IDisposable
 {
     // The log has no colours in a pipe, so the program needs a pseudo-terminal.

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>The samples whose tests get their server from nomadnodes exec. A warning or a hint fails them.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class ExecSampleTests
 {
     [ToolsFact("sh", "curl")]

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>samples/shell/reboot.sh in a cluster that an operator or an earlier start has changed.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class RebootSampleTests : IDisposable
 {
     private static readonly string Setup = $$"""

@@ -3,20 +3,21 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>The samples in other languages, with the commands of samples/README.md, against a server of this process.</summary>
-[Trait("Suite", "Full")]
 public sealed class ScriptSampleTests
 {
     [ToolsFact("sh", "curl")]
-    [Trait("Suite", "Plain")]
     public Task Shell_Passes() => PassesAsync("shell", "ok: a node that is not there is an error");
 
     [ToolsFact("pytest")]
+    [Trait("Level", "Landing")]
     public Task Python_Passes() => PassesAsync("python", "16 passed", "-p", "no:cacheprovider");
 
     [ToolsFact("go")]
+    [Trait("Level", "Landing")]
     public Task Go_Passes() => PassesAsync("go", "--- PASS: TestThreeNodesTakeTwoCooldowns", "-v");
 
     [ToolsFact("node")]
+    [Trait("Level", "Landing")]
     public Task JavaScript_Passes() => PassesAsync("javascript", "# pass 4", "--test-reporter=tap");
 
     /// <param name="folder">Of the sample.</param>
@@ -33,6 +34,7 @@ public sealed class ScriptSampleTests
             [.. CommandOf(folder), .. options]);
 
         Assert.True(code == 0, output);
+        TestRunnerOutput.ShouldHaveNoSkips(output);
         Assert.Contains(sign, output, StringComparison.Ordinal);
     }
 

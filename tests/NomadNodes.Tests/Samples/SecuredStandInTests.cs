@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>The stand-ins of samples/shell give the same verdicts with ACLs, with mutual TLS, and behind a proxy.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class SecuredStandInTests : IDisposable
 {
     // In place of the real command, this nomad obeys the same variables, and drains the node whose agent it reaches.

@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>samples/shell/fakes/ssh, with a nomad that only prints its call.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed partial class SshStandInTests : IDisposable
 {
     private static readonly string Setup = $$"""

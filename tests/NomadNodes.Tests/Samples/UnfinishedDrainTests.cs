@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Samples;
 
 /// <summary>No script of samples/shell mistakes a busy node for a drained one.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class UnfinishedDrainTests : IDisposable
 {
     private const string Cancel = """send v1/node/$id/drain -d '{"DrainSpec": null, "MarkEligible": true}'""";

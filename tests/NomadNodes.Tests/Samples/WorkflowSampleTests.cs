@@ -7,7 +7,7 @@ namespace NomadNodes.Tests.Samples;
 /// <summary>
 /// The steps of the GitHub Actions workflow, run as its runner runs them, in a workspace with a checkout and the published server.
 /// </summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class WorkflowSampleTests : IDisposable
 {
     private const string Build = "Build the server";

@@ -12,11 +12,13 @@ public sealed class CrashingUpdateTests
     // Together, they outlast several reschedules and each progress deadline.
     private static readonly int[] PausesInSeconds = [1, 1, 3, 5, 10, 20, 60, 200, 600];
 
-    [Fact]
-    public async Task RandomUpdate_LeavesTheOtherAllocationsRunning()
+    [Theory]
+    [InlineData(30)]
+    [InlineData(100, Traits = ["Level", "Release"])]
+    public async Task RandomUpdate_LeavesTheOtherAllocationsRunning(int rounds)
     {
         List<string> failures = [];
-        foreach (var seed in Histories.Seeds(quick: 30, full: 100))
+        foreach (var seed in Histories.Seeds(rounds))
         {
             if (await PlayAsync(new Random(seed)) is { } failure)
             {

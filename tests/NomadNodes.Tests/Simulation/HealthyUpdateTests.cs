@@ -18,11 +18,13 @@ public sealed class HealthyUpdateTests
     // The longest pause is longer than each progress deadline.
     private static readonly int[] PausesInSeconds = [0, 2, 7, 20, 60, 900];
 
-    [Fact]
-    public async Task RandomUpdate_Succeeds()
+    [Theory]
+    [InlineData(100)]
+    [InlineData(200, Traits = ["Level", "Release"])]
+    public async Task RandomUpdate_Succeeds(int rounds)
     {
         List<string> failures = [];
-        foreach (var seed in Histories.Seeds(quick: 100, full: 200))
+        foreach (var seed in Histories.Seeds(rounds))
         {
             var update = new RandomUpdate(seed);
             if (await update.PlayAsync() is { } failure)

@@ -15,7 +15,7 @@ public sealed class InvariantTests
         ServiceSchedulerEnabled = true,
     };
 
-    public static TheoryData<int> Seeds => [.. Histories.Seeds(quick: 1, full: 3)];
+    public static TheoryData<int> Seeds => Histories.SeedRows(quick: 1, release: 3);
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -22,10 +22,12 @@ public sealed class SameHistoryTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
-    [Fact]
-    public async Task SameRequests_GetTheSameResponses()
+    [Theory]
+    [InlineData(5)]
+    [InlineData(50, Traits = ["Level", "Release"])]
+    public async Task SameRequests_GetTheSameResponses(int rounds)
     {
-        foreach (var seed in Histories.Seeds(quick: 5, full: 50))
+        foreach (var seed in Histories.Seeds(rounds))
         {
             // At the same time: each disturbs the speed of the other.
             var histories = await Task.WhenAll(PlayAsync("one", seed), PlayAsync("other", seed));
@@ -37,15 +39,17 @@ public sealed class SameHistoryTests : IAsyncLifetime
         }
     }
 
-    [Fact]
-    public async Task Restore_GivesTheSameStateAfterAnAdvance_EachTime()
+    [Theory]
+    [InlineData(5)]
+    [InlineData(50, Traits = ["Level", "Release"])]
+    public async Task Restore_GivesTheSameStateAfterAnAdvance_EachTime(int rounds)
     {
         using var client = await ClientOfAsync("restored");
         await new HttpHistory(client, 4).PlayAsync(200);
         using var saved = await client.PutAsync("/_emulator/snapshots/again", null);
         var expected = await AgainAsync(client);
 
-        foreach (var i in Histories.Seeds(quick: 5, full: 50))
+        foreach (var i in Histories.Seeds(rounds))
         {
             var state = await AgainAsync(client);
             Assert.True(expected == state, $"Restore {i} differs.\n{Difference(expected, state)}");

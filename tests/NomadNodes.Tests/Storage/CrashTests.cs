@@ -10,11 +10,13 @@ public sealed class CrashTests : IDisposable
 {
     private readonly StorageDirectory _directory = new();
 
-    [Fact]
-    public void EverythingAcknowledged_IsThere_AfterTheWriterWasKilled()
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3, Traits = ["Level", "Landing"])]
+    public void EverythingAcknowledged_IsThere_AfterTheWriterWasKilled(int rounds)
     {
         var before = 0UL;
-        for (var round = 0; round < FullSuite.Cases(quick: 2, full: 3); round++)
+        for (var round = 0; round < rounds; round++)
         {
             var acknowledged = WriteUntilKilled(lines: 100 + (round * 57));
             var state = _directory.Reload();

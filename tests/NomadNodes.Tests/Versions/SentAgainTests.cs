@@ -22,16 +22,17 @@ public sealed class SentAgainTests
 
     private static readonly string[] Texts = ["", "a", "two words", "<&>\"\\\n", "größe ✓"];
 
-    public static TheoryData<string> Versions => [.. VersionRules.Columns.Select(column => column.Release)];
+    public static TheoryData<string, int> Versions(int rounds) => [.. VersionRules.Columns.Select(column => (column.Release, rounds))];
 
     [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task Response_IsAccepted_AndChangesNothing(string version)
+    [MemberData(nameof(Versions), 2)]
+    [MemberData(nameof(Versions), 10, Traits = ["Level", "Release"])]
+    public async Task Response_IsAccepted_AndChangesNothing(string version, int rounds)
     {
         await using var server = await TestServer.StartAsync(
             settings => settings with { NomadVersion = version, Clock = new() { Mode = ClockMode.Manual } });
         await server.SendOkAsync("PUT", "/v1/node/pools", """{"Name": "gpu"}""");
-        foreach (var seed in Histories.Seeds(quick: 2, full: 10))
+        foreach (var seed in Histories.Seeds(rounds))
         {
             var random = new Random(seed);
             var name = $"seed-{seed}";

@@ -1,6 +1,5 @@
 using NomadNodes.Conformance.Comparison;
 using NomadNodes.Conformance.Scenarios;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Conformance.SelfTests.Comparison;
 
@@ -8,8 +7,6 @@ namespace NomadNodes.Conformance.SelfTests.Comparison;
 public sealed class MutationTests
 {
     private const int MutationsARound = 20;
-
-    private static readonly int Rounds = FullSuite.Cases(quick: 30, full: 300);
 
     [Fact]
     public void Comparison_IsSilent_IfResponsesAreTheRecordedOnes() => Assert.Empty(
@@ -23,13 +20,16 @@ public sealed class MutationTests
     }));
 
     [Theory]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
-    public void Comparison_Complains_IfOnePlaceOfOneResponseDiffers(int seed)
+    [InlineData(1, 30)]
+    [InlineData(2, 30)]
+    [InlineData(3, 30)]
+    [InlineData(1, 300, Traits = ["Level", "Release"])]
+    [InlineData(2, 300, Traits = ["Level", "Release"])]
+    [InlineData(3, 300, Traits = ["Level", "Release"])]
+    public void Comparison_Complains_IfOnePlaceOfOneResponseDiffers(int seed, int rounds)
     {
         var random = new Random(seed);
-        for (var round = 0; round < Rounds; round++)
+        for (var round = 0; round < rounds; round++)
         {
             var recording = Pick(random, RecordingFiles.All);
             var step = Pick(random, [.. recording.Steps.Where(one => one.Response is not null)]);

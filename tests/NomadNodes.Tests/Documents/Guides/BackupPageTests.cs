@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Starts the program with the data directories of docs/back-up-data.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class BackupPageTests : IDisposable
 {
     private static readonly CommandPage Page = CommandPage.Named("docs/back-up-data.md");

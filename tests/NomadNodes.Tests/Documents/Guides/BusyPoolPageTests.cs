@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Runs the Python and Go tests of docs/busy-pool.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class BusyPoolPageTests
 {
     private const string Pytest = "pytest -p pytest_nomadnodes";
@@ -13,7 +13,7 @@ public sealed class BusyPoolPageTests
     public Task PythonTest_PassesOnlyTheCorrectService(string service)
     {
         var run = BusyPoolPage.RunOf(Pytest, "python", "retirer.py", service);
-        return OtherLanguagesTests.FollowAsync([run], run.Failure is null ? "1 passed" : "1 failed");
+        return GuideShell.FollowAsync([run], run.Failure is null ? "1 passed" : "1 failed");
     }
 
     [ToolsFact("pytest")]
@@ -21,11 +21,12 @@ public sealed class BusyPoolPageTests
     {
         var run = BusyPoolPage.RunOf(Pytest, "python", "retirer.py", "correct")
             .With("retirer.py", "node[\"NodeClass\"]", "node[\"NodeResources\"] or node[\"NodeClass\"]");
-        return OtherLanguagesTests.FollowAsync([run with { Failure = "KeyError: 'NodeResources'" }], "1 failed");
+        return GuideShell.FollowAsync([run with { Failure = "KeyError: 'NodeResources'" }], "1 failed");
     }
 
     /// <summary>A whole sweep takes minutes, so this one has a single run.</summary>
     [ToolsFact("sh", "pytest")]
+    [Trait("Level", "Release")]
     public async Task PythonTest_CanBeSwept()
     {
         var command = CodeBlock.AllOf(BusyPoolPage.Path, "bash").Single().Text
@@ -46,6 +47,6 @@ public sealed class BusyPoolPageTests
     public Task GoTest_PassesOnlyTheCorrectService(string service)
     {
         var run = BusyPoolPage.RunOf(Guide.RunsOf("go.md")[0].Command, "go", "retirer.go", service);
-        return OtherLanguagesTests.FollowAsync([run], run.Failure is null ? "ok " : "--- FAIL");
+        return GuideShell.FollowAsync([run], run.Failure is null ? "ok " : "--- FAIL");
     }
 }

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Runs the commands of docs/ci.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class CiPageTests : IDisposable
 {
     private static readonly CommandPage Page = CommandPage.Named("docs/ci.md");

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Runs the examples in the reference of each language, with the command for a seed in docs/fixtures.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class FixturesPageTests : IDisposable
 {
     private const string Add = "Add nodes and jobs";

@@ -64,6 +64,8 @@ internal sealed record GuideRun(string Command, IReadOnlyDictionary<string, stri
     /// <summary>Gets a part of the output of a run that passes, or null.</summary>
     public string? Output { get; init; }
 
+    public bool IsSweep => Command.Contains("--sweep", StringComparison.Ordinal);
+
     /// <summary>Returns this run with a change in one of its files.</summary>
     public GuideRun With(string file, string before, string after)
     {

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Runs the finished code of the guides for Python and Go through a drain that waits over ten minutes for batch work.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Release")]
 public sealed class LongDrainTests
 {
     private const string PythonBatch = """task = {"Name": "t", "Driver": "docker", "Config": {"image": "report", "run_for": "15m"}}; """
@@ -28,7 +28,7 @@ public sealed class LongDrainTests
             Command = $"pytest {test} --deselect {test}::test_drain_without_room_times_out",
         };
 
-        return OtherLanguagesTests.FollowAsync([Within(600) with { Failure = timeout }, Within(1800)], "1 passed");
+        return GuideShell.FollowAsync([Within(600) with { Failure = timeout }, Within(1800)], "1 passed");
 
         GuideRun Within(int seconds) => run.With(fileOfLimit, limit, $"{limit.TrimEnd("0123456789".ToCharArray())}{seconds}");
     }
@@ -41,7 +41,7 @@ public sealed class LongDrainTests
         var runs = Guide.RunsOf("go.md");
         var finished = runs.First(run => run.Files.ContainsKey("wait_test.go")).With("drain_test.go", Spare, $"{GoBatch}\n{Spare}");
 
-        return OtherLanguagesTests.FollowAsync(
+        return GuideShell.FollowAsync(
             [
                 finished with { Command = runs[0].Command, Failure = "The condition is still false after 10m0s." },
                 finished.With("drain_test.go", "10*time.Minute", "30*time.Minute"),
@@ -70,6 +70,6 @@ public sealed class LongDrainTests
                 defer nomad.Check("drained-without-force")
                 """);
 
-        return OtherLanguagesTests.FollowAsync([run with { Command = runs[0].Command }], "ok ");
+        return GuideShell.FollowAsync([run with { Command = runs[0].Command }], "ok ");
     }
 }

@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Starts the program as a Nomad agent, as docs/nomad-command.md does.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class NomadCommandPageTests : IDisposable
 {
     private static readonly CommandPage Page = CommandPage.Named("docs/nomad-command.md");

@@ -3,7 +3,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Runs tests/fixtures/false-passes, which tries the Python calls of docs/false-passes.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class PythonFalsePassTests
 {
     [ToolsFact("pytest")]
@@ -16,6 +16,7 @@ public sealed class PythonFalsePassTests
             ["pytest", "-p", "pytest_nomadnodes", "-p", "no:cacheprovider", "-k", "not slow_tasks"]);
 
         Assert.True(code == 0, output);
+        TestRunnerOutput.ShouldHaveNoSkips(output);
     }
 
     [ToolsFact("sh", "pytest")]
@@ -29,6 +30,7 @@ public sealed class PythonFalsePassTests
             Command.TestRunnerLimit, Repository.PathOf("tests", "fixtures", "false-passes"), environment, ["sh", "-ec", command]);
 
         Assert.True(code == 0, output);
+        TestRunnerOutput.ShouldHaveNoSkips(output);
         Assert.Contains("3 passed", output, StringComparison.Ordinal);
     }
 }

@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Saves the files of docs/test-a-script.md and docs/sweep-reference.md, and runs their commands.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class ScriptGuideTests : IDisposable
 {
     private const string WholeSweep = "--sweep --Seed";
@@ -20,14 +20,16 @@ public sealed class ScriptGuideTests : IDisposable
 
     public void Dispose() => _directory.Dispose();
 
-    [ToolsFact("sh", "curl", "jq")]
-    public async Task Sweep_FindsTheBug_AndPassesAfterTheFix()
+    [ToolsTheory("sh", "curl", "jq")]
+    [InlineData(false)]
+    [InlineData(true, Traits = ["Level", "Release"])]
+    public async Task Sweep_FindsTheBug_AndPassesAfterTheFix(bool isWhole)
     {
         var runs = Runs.FindAll(run => run != Hook);
         Assert.Equal([false, false, true, false, false, false, false], runs.Select(run => run.Failure is not null));
         foreach (var run in runs)
         {
-            await FollowAsync(FullSuite.IsOn ? InParallel(run) : Only("GET /v1/node/:id#3:error", run));
+            await FollowAsync(isWhole ? InParallel(run) : Only("GET /v1/node/:id#3:error", run));
         }
     }
 
@@ -48,6 +50,7 @@ public sealed class ScriptGuideTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public Task Script_SurvivesALongDrain()
     {
         const string Batch = """
@@ -71,7 +74,7 @@ public sealed class ScriptGuideTests : IDisposable
     public async Task Hook_Passes_AndFailsIfItGivesUpWithSuccess()
     {
         var only = Only("WRITE /v1/node/:id/drain#1:error", Hook);
-        await FollowAsync(FullSuite.IsOn ? Hook : only);
+        await FollowAsync(only);
 
         var sample = await File.ReadAllTextAsync(Repository.PathOf("samples", "shell", "hook.sh"));
         var careless = sample.ReplaceLineEndings("\n").Replace("' >/dev/null\n", "' || exit 0\n", StringComparison.Ordinal);
@@ -83,17 +86,12 @@ public sealed class ScriptGuideTests : IDisposable
         });
     }
 
-    [Fact]
-    [Trait("Suite", "Plain")]
-    public void Sample_HasTheFinishedFiles()
-    {
-        Assert.Equal(3, Runs[^1].Files.Count);
-        Assert.All(Runs[^1].Files, file =>
-            Assert.Equal(file.Value, File.ReadAllText(Repository.PathOf("samples", "shell", file.Key)).ReplaceLineEndings("\n")));
-    }
+    [ToolsFact(Needs.AllLoopbackAddresses, "sh", "curl", "jq")]
+    [Trait("Level", "Release")]
+    public Task Hook_PassesItsWholeSweep() => FollowAsync(Hook);
 
     /// <summary>The examples of the reference use the finished files of the guide.</summary>
-    private static List<GuideRun> ReadRuns()
+    internal static List<GuideRun> ReadRuns()
     {
         var guide = Guide.RunsOf("test-a-script.md");
         return [.. guide, .. Guide.RunsOf("sweep-reference.md", guide[^1].Files)];

@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Starts the program with the seeds of docs/seed-a-cluster.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class SeedPageTests : IDisposable
 {
     private static readonly CommandPage Page = CommandPage.Named("docs/seed-a-cluster.md");

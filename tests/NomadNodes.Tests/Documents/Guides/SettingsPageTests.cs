@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 namespace NomadNodes.Tests.Documents.Guides;
 
 /// <summary>Starts the program with the examples of docs/settings.md.</summary>
-[Trait("Suite", "Full")]
+[Trait("Level", "Landing")]
 public sealed class SettingsPageTests : IDisposable
 {
     private static readonly CommandPage Page = CommandPage.Named("docs/settings.md");

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using NomadNodes.Tests.Simulation;
+using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator;
 
@@ -43,11 +44,13 @@ public sealed class QuickDrainTests : WarningTest
         Assert.Equal(count > 0 ? [("forced-drain", count)] : [], (await WarningsAsync()).Select(warning => (warning.Kind, warning.Count)));
     }
 
-    [Fact]
-    public async Task Warning_NeverComes_IfRealClientsMeetTheDeadline()
+    [Theory]
+    [InlineData(40)]
+    [InlineData(200, Traits = ["Level", "Release"])]
+    public async Task Warning_NeverComes_IfRealClientsMeetTheDeadline(int rounds)
     {
         var warned = 0;
-        foreach (var seed in Histories.Seeds(quick: 40, full: 200))
+        foreach (var seed in Histories.Seeds(rounds))
         {
             var steps = RandomSteps(new Random(seed));
             await PlayAsync(steps);
@@ -59,7 +62,7 @@ public sealed class QuickDrainTests : WarningTest
             }
         }
 
-        Assert.True(warned > 0 || Histories.Count(quick: 40, full: 200) < 40, "No drain has got the warning.");
+        Assert.True(warned > 0 || TestRounds.Or(rounds) < 40, "No drain has got the warning.");
     }
 
     // The deadline is near the least time of the first job, where a bound that is too high shows.

@@ -9,7 +9,7 @@ public sealed class RandomCopyTests
 {
     private static readonly string[] Versions = ["2.0", "1.11", "1.9"];
 
-    public static TheoryData<int> Seeds() => [.. Histories.Seeds(quick: 3, full: 24)];
+    public static TheoryData<int> Seeds() => Histories.SeedRows(quick: 3, release: 24);
 
     [Theory]
     [MemberData(nameof(Seeds))]

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.Time.Testing;
 using NomadNodes.Model;
 using NomadNodes.State;
-using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.State;
 
@@ -17,14 +16,18 @@ public sealed class SecondaryIndexTests
     private Snapshot _state = FreshState.Create(ClusterIdentity.Create(Guid.NewGuid));
 
     [Theory]
-    [InlineData(1, 1)]
-    [InlineData(2, 5)]
-    [InlineData(3, 40)]
-    [InlineData(4, 200)]
-    public void Orders_HaveWhatTheTableHas_AfterAnyWrites(int seed, int steps)
+    [InlineData(1, 1, 400)]
+    [InlineData(2, 5, 400)]
+    [InlineData(3, 40, 400)]
+    [InlineData(4, 200, 400)]
+    [InlineData(1, 1, 2_000, Traits = ["Level", "Release"])]
+    [InlineData(2, 5, 2_000, Traits = ["Level", "Release"])]
+    [InlineData(3, 40, 2_000, Traits = ["Level", "Release"])]
+    [InlineData(4, 200, 2_000, Traits = ["Level", "Release"])]
+    public void Orders_HaveWhatTheTableHas_AfterAnyWrites(int seed, int steps, int stepsInAll)
     {
         var random = new Random(seed);
-        for (var batch = 0; batch < FullSuite.Cases(quick: 400, full: 2_000) / steps; batch++)
+        for (var batch = 0; batch < stepsInAll / steps; batch++)
         {
             var (before, expected) = (_state, Describe(_state));
             var write = new WriteTransaction(_state, new FakeTimeProvider());
