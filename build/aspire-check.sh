@@ -37,4 +37,5 @@ END
 compile build "$scratch/latest" -warnaserror -v quiet
 echo "aspire: the package compiles against $(grep -m 1 -oP '"\KAspire.Hosting/[^"]+' "$scratch/latest/obj/project.assets.json")"
 # Aspire keeps files in the user's home folder.
-NUGET_PACKAGES=${NUGET_PACKAGES:-$HOME/.nuget/packages} HOME=$scratch dotnet test samples/Aspire.slnx --no-build -c Release
+NUGET_PACKAGES=${NUGET_PACKAGES:-$HOME/.nuget/packages} HOME=$scratch \
+    dotnet test samples/Aspire.slnx --no-build -c Release --filter 'Level=Release|Level!=Release' --fail-skips on

@@ -37,6 +37,31 @@ example() {
         END { exit !found }' "$repository/$1" || fail "$1 has no example ${3:-1} in the section '$2'"
 }
 
+# change FILE PAGE HEADING [NUMBER]: applies a diff from this section to the file.
+change() {
+    local block old new text
+    block=$(example "${@:2}")
+    old=$(sed -n 's/^-//p' <<<"$block")
+    new=$(sed -n 's/^+//p' <<<"$block")
+    text=$(<"$1")
+    [[ -n $old && $text == *"$old"* ]] || fail "$1 does not have the lines that '$3' replaces"
+    printf '%s\n' "${text/"$old"/"$new"}" >"$1"
+}
+
+# build_with_packages FOLDER PROJECT: builds a user's project, which restores ours from this folder into "packages" beside the project.
+# They need that separate cache, because the next build has the same version and other contents.
+build_with_packages() {
+    compile build "$2" -v quiet -nologo -p:RunAnalyzers=false -p:RestoreAdditionalProjectSources="$1" \
+        -p:RestorePackagesPath="$(dirname "$2")/packages" -p:RestoreFallbackFolders="${NUGET_PACKAGES:-$HOME/.nuget/packages}"
+}
+
+# refuse_node_skips REPORT: node --test also passes with skipped tests, which the summary of its reporter "spec" counts.
+refuse_node_skips() {
+    if ! grep -qx 'ℹ skipped 0' "$1" || ! grep -qx 'ℹ todo 0' "$1"; then
+        fail "tests were skipped"
+    fi
+}
+
 # install_tools NAME PACKAGE...: installs packages of conda-forge in artifacts/NAME, unless it has them, and puts them on the PATH.
 install_tools() {
     local folder=$repository/artifacts/$1 installer

@@ -33,17 +33,6 @@ run() {
     echo "install: $1, $2: passed after $((SECONDS - since)) s"
 }
 
-# change FILE PAGE HEADING [NUMBER]: applies a diff from this section to the file.
-change() {
-    local block old new text
-    block=$(example "${@:2}")
-    old=$(sed -n 's/^-//p' <<<"$block")
-    new=$(sed -n 's/^+//p' <<<"$block")
-    text=$(<"$1")
-    [[ -n $old && $text == *"$old"* ]] || fail "$1 does not have the lines that '$3' replaces"
-    printf '%s\n' "${text/"$old"/"$new"}" >"$1"
-}
-
 # serves PAGE HEADING: the block starts a server with the demo cluster and the manual.
 serves() {
     local commands address

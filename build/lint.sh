@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 source build/common.sh
 
-# mypy reads the types of pytest, which the plugin imports.
+# The versions follow conda-forge, which can be behind PyPI. mypy reads the types of pytest, which the plugin imports.
 if ! command -v ruff mypy pytest shellcheck actionlint | sed -n 5p | grep -q .; then
     install_tools lint ruff=0.16 mypy=2.3 pytest shellcheck=0.11 actionlint=1.7
 fi
@@ -20,7 +20,7 @@ mapfile -t sources < <(files '*.py' | grep -v '^tests/released/\(.*/check\|commo
 mapfile -t shell < <(files '*.sh')
 ruff check --quiet --no-cache --line-length 140 "${python[@]}"
 mypy --strict --no-error-summary --cache-dir artifacts/mypy "${sources[@]}"
-shellcheck "${shell[@]}"
+shellcheck .ci/run "${shell[@]}"
 actionlint .github/workflows/*.yml samples/github-actions/*.yml
 
 use_new_go

@@ -24,7 +24,5 @@ npm install --ignore-scripts --prefer-offline --no-audit --no-fund --loglevel=er
 # Many tests wait, so more of them run than the machine has cores.
 nomadnodes exec --Seed empty --Log:Level off -- node --test --test-concurrency=3 --test-reporter=spec "$@" >"$server_log" 2>&1 ||
     fail "the tests fail"
-if ! grep -qx 'ℹ skipped 0' "$server_log" || ! grep -qx 'ℹ todo 0' "$server_log"; then
-    fail "tests were skipped"
-fi
+refuse_node_skips "$server_log"
 echo "npm: $(grep -Po 'ℹ pass \K\d+' "$server_log") tests pass with Node.js $(node --version)"
