@@ -69,6 +69,7 @@ public sealed class SecuredStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public async Task CertificateThatContainsItsKey_NeedsNoKeyFile()
     {
         const string Script = """
@@ -83,6 +84,7 @@ public sealed class SecuredStandInTests : IDisposable
     }
 
     [ToolsTheory("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     [InlineData(255, "NOMAD_CLIENT_CERT= ssh alpha reboot")]
     [InlineData(255, "NOMAD_EMULATOR_TOKEN= ssh alpha reboot")]
     [InlineData(1, """NOMAD_CLIENT_CERT= sh "$fakes/retire.sh" alpha true""")]

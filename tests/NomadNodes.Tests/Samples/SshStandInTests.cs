@@ -38,6 +38,7 @@ public sealed partial class SshStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public Task UsualSpellings_Reboot() => _scripts.RunAsync(0, Setup + """
         for text in reboot 'sudo -n /sbin/reboot' 'sudo reboot now' 'systemctl reboot' 'sudo systemctl reboot' 'shutdown -r now' \
             'sudo /usr/sbin/shutdown -r +0' 'sudo reboot || true' 'nohup sudo reboot >/dev/null 2>&1 & exit' 'sudo reboot; exit'; do
@@ -50,6 +51,7 @@ public sealed partial class SshStandInTests : IDisposable
         """, "--allow", "removed-while-running");
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public async Task Machine_RespondsOnlyWhileItRuns()
     {
         const string Script = """
@@ -75,6 +77,7 @@ public sealed partial class SshStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public Task Machine_Reboots_AfterItsAgentIsStoppedAsInTheGuide()
     {
         var advice = File.ReadLines(Repository.PathOf("docs", "test-a-script.md"))
@@ -86,6 +89,7 @@ public sealed partial class SshStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public async Task DeadNamesake_IsPassedOver()
     {
         var errors = await _scripts.RunAsync(1, Setup + "ssh alpha sudo reboot; ssh beta sudo reboot", Namesake);
@@ -94,6 +98,7 @@ public sealed partial class SshStandInTests : IDisposable
     }
 
     [ToolsFact("sh", "curl", "jq")]
+    [Trait("Level", "Release")]
     public async Task OtherSamples_PassOverADeadNamesake()
     {
         var sample = Repository.PathOf("samples", "shell");
