@@ -16,11 +16,11 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
         [.. NodeCalls.All, .. PoolCalls.All, .. JobCalls.All, .. AllocationCalls.All, .. ClockCalls.All, .. ServerCalls.All];
 
     // These calls depend most on the past, so they run at each level.
-    private static readonly string[] Plain = ["Pools.UseAsync", "Nodes.ScaleAsync", "Allocations.SetStatusAsync", "default/agent"];
+    private static readonly string[] Quick = ["Pools.UseAsync", "Nodes.ScaleAsync", "Allocations.SetStatusAsync", "default/agent"];
 
-    public static TheoryData<string> PlainNames => [.. Calls.Select(call => call.Name).Where(IsPlain)];
+    public static TheoryData<string> QuickNames => [.. Calls.Select(call => call.Name).Where(IsQuick)];
 
-    public static TheoryData<string> OtherNames => [.. Calls.Select(call => call.Name).Where(name => !IsPlain(name))];
+    public static TheoryData<string> OtherNames => [.. Calls.Select(call => call.Name).Where(name => !IsQuick(name))];
 
     [Fact]
     public void EachMethodThatArrangesOrWaits_HasACall()
@@ -36,7 +36,7 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     }
 
     [Theory]
-    [MemberData(nameof(PlainNames))]
+    [MemberData(nameof(QuickNames))]
     public Task CallThatReadsThePast_HasItsEffectTwice_AndChangesNothingElse(string name) => CallTwiceAsync(name);
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class ClusterWithAPastTests(PastCluster past) : IClassFixture<Past
     [MemberData(nameof(OtherNames))]
     public Task OtherCall_HasItsEffectTwice_AndChangesNothingElse(string name) => CallTwiceAsync(name);
 
-    private static bool IsPlain(string name) => Plain.Any(part => name.Contains(part, StringComparison.Ordinal));
+    private static bool IsQuick(string name) => Quick.Any(part => name.Contains(part, StringComparison.Ordinal));
 
     private async Task CallTwiceAsync(string name)
     {
