@@ -20,4 +20,20 @@ public sealed class DocumentErrorsTests
             errors.Misspellings);
         Assert.Equal(1000, searches);
     }
+
+    [Fact]
+    public void SameNameInManyParts_ReachesNoBound_AndHidesNoLaterMisspelling()
+    {
+        var errors = new DocumentErrors();
+
+        foreach (var number in Enumerable.Range(1, 2000))
+        {
+            var part = new DocumentErrors();
+            part.Warn("unknown", () => $"part {number}", isMisspelling: () => number == 2000);
+            errors.AddWarningsOf(part);
+        }
+
+        Assert.Equal(20, errors.Warnings.Count);
+        Assert.Equal(["part 2000"], errors.Misspellings);
+    }
 }

@@ -52,12 +52,16 @@ internal sealed class DocumentErrors : List<string>
         }
     }
 
-    /// <summary>Adds the warnings of a part, each after a prefix that can name the part.</summary>
+    /// <summary>
+    /// Adds the warnings of a part, each after a prefix that can name the part. They do not count as kinds, because many parts can have the
+    /// same unknown name.
+    /// </summary>
     public void AddWarningsOf(DocumentErrors part, string prefix = "")
     {
-        foreach (var warning in part.Warnings.Union(part.Misspellings))
-        {
-            Warn(warning, () => prefix + warning, () => part.Misspellings.Contains(warning));
-        }
+        Append(_warnings, part.Warnings);
+        Append(_misspellings, part.Misspellings);
+
+        void Append(List<string> own, IEnumerable<string> more) =>
+            own.AddRange([.. more.Select(warning => prefix + warning).Except(own).Take(MaxWarnings - own.Count)]);
     }
 }
