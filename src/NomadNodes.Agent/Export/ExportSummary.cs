@@ -53,6 +53,7 @@ internal sealed class ExportSummary(RemoteCluster cluster, ExportOptions options
         return Listing("The copy lacks the unfinished or failed rollouts of these jobs", JobsWhere(job => job.IsInRollout))
             + Listing("The copy can replace or give up the stopped work of these jobs sooner", JobsWhere(job => job.WaitsWithStoppedWork))
             + Listing("These disconnected nodes never go down in the copy", NodesWhere(node => node.IsDisconnected))
+            + Listing("The unknown allocations of these jobs never expire in the copy", JobsWhere(job => job.KeepsUnknownWork))
             + Listing(
                 "The copy cannot model the volumes of these jobs, so a rehearsal does not judge their moves",
                 JobsWhere(job => volumes.Among(job.Volumes).Count > 0))

@@ -53,6 +53,9 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
 
     public bool HasLiveAllocations => LiveAllocations.Any();
 
+    /// <summary>Gets whether the job has unknown allocations, and the copy has no evaluation that lets them expire.</summary>
+    public bool KeepsUnknownWork => !IsWaiting && LiveAllocations.Any(alloc => alloc.ClientStatus == AllocClientStatus.Unknown);
+
     /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>
     private bool IsWaiting => _pendingEvals.Count > 0 || hasQueuedWork || LiveAllocations.Any(alloc => alloc.IsMigrating);
 

@@ -203,8 +203,24 @@ public sealed class CopiedWorkTests : IAsyncLifetime
         await AdvanceAsync(_server, "20m");
 
         Assert.Contains("never go down in the copy: 'a'.", summary);
+        Assert.DoesNotContain("never expire", summary);
         Assert.Equal("disconnected", (await ReadAsync($"/v1/node/{NodeId}", "Status")).GetString());
         Assert.Equal("lost", (await _server.SendOkAsync("GET", "/v1/allocations"))[0].GetProperty("ClientStatus").GetString());
+    }
+
+    [Fact]
+    public async Task UnknownSystemWork_IsNamed_BecauseItNeverExpires()
+    {
+        await RunAsync(_server, "logs", "system", """ "Disconnect": {"LostAfter": 600000000000},""");
+        await _server.SendOkAsync("PUT", $"/_emulator/node/{NodeId}/silence", """{"Silent": true}""");
+        await AdvanceAsync(_server, "1m");
+
+        var (_, summary) = await ReplaceByCopyAsync();
+        await AdvanceAsync(_server, "20m");
+
+        Assert.Contains("The unknown allocations of these jobs never expire in the copy: 'logs'.", summary);
+        var work = await _server.SendOkAsync("GET", $"/v1/node/{NodeId}/allocations");
+        Assert.Equal("unknown", work[0].GetProperty("ClientStatus").GetString());
     }
 
     /// <summary>The reset sets the clock back, as a manual clock is behind a real cluster.</summary>
