@@ -35,15 +35,17 @@ internal static class SavedDelays
     /// <summary>If the clock has not reached the disconnection, its delays begin again. Otherwise, they continue.</summary>
     private static Allocation ResumeDisconnection(Allocation alloc, Timestamp now)
     {
-        var since = alloc.UnknownSince?.ToUnixNanoseconds() ?? alloc.ModifyTime;
+        // A time beyond the range of Nomad's nanoseconds counts as missing.
+        var hasTime = alloc.UnknownSince is { } time && Timestamp.FromUnixNanoseconds(time.ToUnixNanoseconds()) == time;
+        var since = hasTime ? alloc.UnknownSince!.Value.ToUnixNanoseconds() : alloc.ModifyTime;
         var shift = Math.Min(0, now.ToUnixNanoseconds() - since);
-        var states = alloc.UnknownSince is null
-            ? [new AllocState { Value = AllocClientStatus.Unknown, Time = Timestamp.FromUnixNanoseconds(since) }]
-            : alloc.AllocStates!;
+        var states = hasTime
+            ? alloc.AllocStates!
+            : [new AllocState { Value = AllocClientStatus.Unknown, Time = Timestamp.FromUnixNanoseconds(since) }];
         return (shift == 0 ? alloc : Shifted(alloc, since, shift)) with
         {
             FollowupEvalID = "",
-            AllocStates = [.. states.Select(state => state with { Time = state.Time.AddNanoseconds(shift) })],
+            AllocStates = [.. states.Select(state => Shifted(state, shift))],
         };
     }
 
@@ -61,6 +63,10 @@ internal static class SavedDelays
         var shift = alloc.FollowupEvalID.Length > 0 ? now - failedAt : Math.Min(0, now - due.ToUnixNanoseconds());
         return shift == 0 && alloc.FollowupEvalID.Length == 0 ? alloc : Shifted(alloc, failedAt, shift);
     }
+
+    // A handwritten state can lack its time, and would then leave the calendar.
+    private static AllocState Shifted(AllocState state, long shift) =>
+        state.Time.AddNanoseconds(shift) is var time && time > default(Timestamp) ? state with { Time = time } : state;
 
     private static Allocation Shifted(Allocation alloc, long failedAt, long shift) => alloc with
     {

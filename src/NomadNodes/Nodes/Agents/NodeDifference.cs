@@ -16,6 +16,8 @@ internal static class NodeDifference
         ({ } before, _) => !HasSameDescription(before, stored) || !HasSameEquipment(before, stored),
     };
 
+    public static bool HasSameDrivers(Node known, Node stored) => HaveSameEntries(known.Drivers, stored.Drivers, HaveSameJson);
+
     private static bool HasSameDescription(Node known, Node stored) =>
         NamesOf(known) == NamesOf(stored)
         && HaveSameEntries(known.Meta, stored.Meta, string.Equals)
@@ -23,7 +25,7 @@ internal static class NodeDifference
 
     // Nomad: devices are the only resources that count. More CPU, memory or disk causes no evaluation.
     private static bool HasSameEquipment(Node known, Node stored) =>
-        HaveSameEntries(known.Drivers, stored.Drivers, HaveSameJson)
+        HasSameDrivers(known, stored)
         && HaveSameEntries(known.HostVolumes, stored.HostVolumes, HaveSameJson)
         && DevicesOf(known).SequenceEqual(DevicesOf(stored), EqualityComparer<NodeDeviceResource>.Create(HaveSameJson));
 

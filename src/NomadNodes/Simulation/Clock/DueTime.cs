@@ -15,6 +15,12 @@ internal static class DueTime
     public static DateTimeOffset After(DateTimeOffset time, TimeSpan delay) =>
         delay < DateTimeOffset.MaxValue - time ? time + delay : DateTimeOffset.MaxValue;
 
+    /// <summary>
+    /// Gets the first time of the clock that is not before this one. A copied time has nanoseconds, which the clock lacks, and a step that
+    /// comes too early finds nothing to do.
+    /// </summary>
+    public static DateTimeOffset At(Timestamp time) => time.AddNanoseconds(TimeSpan.NanosecondsPerTick - 1).ToDateTimeOffset();
+
     /// <summary>Converts a duration of a job. A negative one is no delay.</summary>
     public static TimeSpan Delay(long nanoseconds) => TimeSpan.FromTicks(Math.Max(0, nanoseconds / TimeSpan.NanosecondsPerTick));
 

@@ -1,4 +1,5 @@
 using NomadNodes.Model;
+using NomadNodes.Nodes;
 using NomadNodes.Scheduling;
 using NomadNodes.Settings;
 using NomadNodes.State;
@@ -14,8 +15,8 @@ namespace NomadNodes.Simulation;
 /// milliseconds, so that a client can read the job as it was registered, and the new evaluation as the latest one. Changes of nodes are
 /// processed without a delay. If the clock stands still, there is no delay, because it would never end.
 /// </param>
-internal sealed class EvaluationBroker(EvaluationWriteService writes, RejectedNodes rejected, SimulationSettings settings)
-    : ISimulationComponent
+internal sealed class EvaluationBroker(
+    EvaluationWriteService writes, RejectedNodes rejected, NodeAgentStates agents, SimulationSettings settings) : ISimulationComponent
 {
     private static readonly TimeSpan DefaultDelay = TimeSpan.FromMilliseconds(5);
 
@@ -31,7 +32,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, RejectedNo
     private readonly KeyedPriorityQueue<UuidKey, (long, ulong, UuidKey)> _ready = new();
     private readonly KeyedPriorityQueue<UuidKey, DateTimeOffset> _delayed = new();
     private readonly BlockedEvaluations _blocked = new(rejected);
-    private readonly ReadyNodes _readyNodes = new();
+    private readonly ReadyNodes _readyNodes = new(agents);
     private CandidateCache _candidates = new();
     private IdleSystemJobs _idleJobs = new();
     private Snapshot? _latest;
@@ -168,7 +169,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, RejectedNo
         List<Node> nodes = [];
         foreach (var id in _changedNodes)
         {
-            if (_readyNodes.Check(id, snapshot.Nodes.Find(id)?.Record) is { } node)
+            if (_readyNodes.Check(id, snapshot) is { } node)
             {
                 nodes.Add(node);
             }
@@ -217,7 +218,7 @@ internal sealed class EvaluationBroker(EvaluationWriteService writes, RejectedNo
         }
         else if (eval.DelayedUntil is { } due)
         {
-            _delayed.Set(id, due.ToDateTimeOffset());
+            _delayed.Set(id, DueTime.At(due));
         }
         else
         {

@@ -167,7 +167,10 @@ public sealed class EvaluationBrokerTests
             (await bench.Get<JobWriteService>()
                 .RegisterAsync(new JobRegistrationRequest(SentJobs.Canonical(SentJobs.Simple($"\"Type\":\"{type}\""))))).Error);
         var broker = new EvaluationBroker(
-            bench.Get<EvaluationWriteService>(), bench.Get<RejectedNodes>(), new SimulationSettings { SchedulingDelay = TimeSpan.Zero });
+            bench.Get<EvaluationWriteService>(),
+            bench.Get<RejectedNodes>(),
+            bench.Get<NodeAgentStates>(),
+            new SimulationSettings { SchedulingDelay = TimeSpan.Zero });
         broker.OnReplaced(bench.Store.Current);
         var context = new SimulationContext(
             bench.Store.Current, bench.Clock.GetUtcNow(), TimeStandsStill: true, SimulationMode.Auto, new SeededRandom(1))
