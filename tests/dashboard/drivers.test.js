@@ -106,24 +106,30 @@ withPage("the small squares of a large fleet show a failed driver", async (page,
   assert.equal(await hasMark(page), true);
 });
 
-withPage("a driver can be changed only while its agent reports, and the page names the button to use first", async (page, server) => {
+withPage("a silent client cannot change a driver, and the page names the button to use first", async (page, server) => {
   const id = await idOf(server, "gpu-1");
   await visit(page, server, `fleet?node=${id}`);
   const button = disabled => page.getByRole("button", { name: "Change a driver…", disabled });
-  const isBlockedBy = async text => {
-    await drawer(page).getByText(text).waitFor();
-    await button(true).waitFor();
-  };
 
   await click(page, "Stop heartbeats");
-  await isBlockedBy("Click “Resume heartbeats” first");
+  await drawer(page).getByText("Click “Resume heartbeats” first").waitFor();
+  await button(true).waitFor();
   await click(page, "Resume heartbeats");
   await button(false).waitFor();
+});
+
+withPage("the change of a driver waits for the start of a machine that is off", async (page, server) => {
+  const id = await idOf(server, "gpu-1");
+  await visit(page, server, `fleet?node=${id}`);
   await server.send("PUT", `/_emulator/node/${id}/terminate`);
-  await isBlockedBy("Click “Reboot…” first");
+  await drawer(page).getByText("Takes effect when the machine has started.").waitFor();
+
+  await click(page, "Change a driver…");
+  await submitDialog(page, {}, "Change");
+  await drawer(page).getByText("docker (healthy)").waitFor();
   await click(page, "Reboot…");
   await submitDialog(page, { JoinAfter: "30s" }, "Reboot");
-  await isBlockedBy("click “+1m”");
   await click(page, "+1m");
-  await button(false).waitFor();
+
+  await drawer(page).locator("dd .failed").getByText("docker (not detected)").waitFor();
 });

@@ -37,7 +37,7 @@ public sealed class HistoryHandle
 
     /// <summary>
     /// Checks that at most a number of nodes were unavailable at a time. A node counts while it drains, is ineligible or is not ready,
-    /// while its machine is off, and while a driver that the test has broken stays broken. It does not count during its first boot, and
+    /// while its machine is off, and while a driver has failed and has not recovered. It does not count during its first boot, and
     /// after its removal.
     /// </summary>
     /// <param name="count">The highest number that is allowed.</param>
@@ -51,7 +51,7 @@ public sealed class HistoryHandle
 
     /// <summary>
     /// Checks that at least a number of nodes were always available, since the first time that there were so many. A node counts while it
-    /// is ready and eligible, its machine runs, and it has no driver that the test has broken.
+    /// is ready and eligible, its machine runs, and it has no failed driver.
     /// </summary>
     /// <param name="count">The lowest number that is allowed.</param>
     /// <param name="pool">Counts only the nodes of this node pool. With <c>*</c>, the limit applies to each pool.</param>

@@ -125,7 +125,8 @@ public sealed class NodesHandle
 
     /// <summary>
     /// Makes the agent report the health of a driver. The node gets an event, and no new allocations that need an unhealthy driver. Its
-    /// allocations keep running until a reboot. The history counts the node as unavailable until the driver recovers.
+    /// allocations keep running until a reboot. The history counts the node as unavailable until the driver recovers. If the
+    /// machine is off or booting, the report takes effect when its agent starts.
     /// </summary>
     /// <param name="id">The node's ID.</param>
     /// <param name="driver">The name of a driver that the node lists, such as <c>docker</c>.</param>
@@ -133,8 +134,8 @@ public sealed class NodesHandle
     /// <param name="detected">False for a driver that the machine lacks. It cannot be healthy.</param>
     /// <param name="description">The driver's <c>HealthDescription</c>, or null for a usual one.</param>
     /// <param name="cancellationToken">A token that cancels the call.</param>
-    /// <returns>The index of the write, or 0 if nothing changed.</returns>
-    /// <exception cref="NomadControlException">The node lacks the driver, its machine is off, or its heartbeats are stopped.</exception>
+    /// <returns>The index of the write, or 0 if the node has not changed.</returns>
+    /// <exception cref="NomadControlException">The node lacks the driver, or its running machine sends no heartbeats.</exception>
     public Task<ulong> SetDriverAsync(
         string id,
         string driver,

@@ -42,9 +42,6 @@ internal static class NodeAgentErrors
     public static readonly ApiError NodeBooting =
         new(409, "The machine is booting, and its node has not joined. Advance the clock to the JoinsAt of GET /_emulator/node/:id.");
 
-    public static readonly ApiError MachineOff =
-        new(409, "The machine is off, so its agent reports nothing. Start it with PUT /_emulator/node/:id/reboot, or let it boot.");
-
     public static readonly ApiError NodeInAllPool = new(400, "node is not allowed to register in node pool \"all\"");
 
     public static readonly ApiError SecretMismatch = new(400, "node secret ID does not match. Not registering node.");

@@ -100,11 +100,17 @@ internal sealed record HistoryChange(
         new(index, time, "node", node.ID, node.Name, name, Request: null);
 
     /// <summary>Names what one write has done to a node.</summary>
-    public static IEnumerable<string> NamesOf(RowEdit<Node> edit)
+    public static IEnumerable<string> NamesOf(RowEdit<Node> edit, bool hasDriverFailed)
     {
-        if (edit is not { Before: { } before, After: { } after })
+        if (edit.After is not { } after)
         {
-            return edit.After is null ? [Removed] : edit.After.DrainStrategy is null ? [Registered] : [Registered, DrainStarted];
+            return [Removed];
+        }
+
+        var failure = hasDriverFailed ? DriverFailed : null;
+        if (edit.Before is not { } before)
+        {
+            return new[] { Registered, after.DrainStrategy is null ? null : DrainStarted, failure }.OfType<string>();
         }
 
         string?[] names =
@@ -112,7 +118,7 @@ internal sealed record HistoryChange(
             DrainChange(before, after),
             before.SchedulingEligibility == after.SchedulingEligibility ? null : after.SchedulingEligibility,
             before.Status == after.Status ? null : after.Status,
-            BrokenDrivers.FailedIn(edit).Any() ? DriverFailed : null,
+            failure,
             BrokenDrivers.RecoveredIn(edit).Any() ? DriverRecovered : null,
         ];
         return names.All(name => name is null) && !IsBookkeeping(before, after) ? ["updated"] : names.OfType<string>();

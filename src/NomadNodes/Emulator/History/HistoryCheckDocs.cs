@@ -42,17 +42,17 @@ internal static class HistoryCheckDocs
 
     public static readonly EndpointDoc UnavailableAtMost = Check(
         "Check how many nodes were unavailable at a time",
-        "A node is unavailable while it is draining, ineligible or not ready, while its machine is off, and while it has a driver that the "
-            + "test has [broken](add-and-fail-nodes.md#break-a-driver). A node does not count during its first boot or after its removal. "
+        "A node is unavailable while it is draining, ineligible or not ready, while its machine is off, and while it has a "
+            + "[failed driver](add-and-fail-nodes.md#break-a-driver). A node does not count during its first boot or after its removal. "
             + "In a seed or an import, an `initializing` node is in its first boot if it has no allocations and no `LastDrain`.",
         "Expected at most 1 node(s) to be unavailable at a time, but 2 were unavailable at once at index 23:",
         [ParameterDoc.Number("count", "The highest number that is allowed. Required.", "10").Prefilled(), .. Places]);
 
     public static readonly EndpointDoc AvailableAtLeast = Check(
         "Check how many nodes were always available",
-        "A node is available while it is ready and eligible, its machine is running, and it has no driver that the test has "
-            + "[broken](add-and-fail-nodes.md#break-a-driver). The check starts when `count` nodes are available for the first time, and "
-            + "fails if that never happens. After a restore of a state with fewer nodes, the check starts again.",
+        "A node is available while it is ready and eligible, its machine is running, and it has no "
+            + "[failed driver](add-and-fail-nodes.md#break-a-driver). The check starts when `count` nodes are available for the first "
+            + "time, and fails if that never happens. After a restore of a state with fewer nodes, the check starts again.",
         "Expected at least 2 node(s) in web to stay available, but this change left 1:",
         [ParameterDoc.Number("count", "The lowest number that is allowed. Required.", "1").Prefilled(), .. Places]);
 

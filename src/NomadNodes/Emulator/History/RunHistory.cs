@@ -268,7 +268,9 @@ internal sealed class RunHistory(
 
     private void Record(WriteRecord write, RowEdit<Node> edit)
     {
-        List<HistoryChange> changes = [.. HistoryChange.NamesOf(edit).Select(name => _run.Drained.Record(ChangeOf(write, edit, name)))];
+        List<string> failedDrivers = [.. BrokenDrivers.FailedIn(edit, agents.Of(UuidKey.Of((edit.After ?? edit.Before)!.ID)))];
+        var names = HistoryChange.NamesOf(edit, hasDriverFailed: failedDrivers.Count > 0);
+        List<HistoryChange> changes = [.. names.Select(name => _run.Drained.Record(ChangeOf(write, edit, name)))];
         foreach (var change in changes)
         {
             Add(change);
@@ -285,7 +287,7 @@ internal sealed class RunHistory(
             _run.Drained.MarkTooLate(start.ID);
         }
 
-        FollowDrivers(edit);
+        FollowDrivers(edit, failedDrivers);
 
         // The start of a machine can leave its node as it was, so a write without changes counts, too.
         var reason = WhyUnavailable(edit.After);
@@ -297,9 +299,9 @@ internal sealed class RunHistory(
         RecordAvailability(edit.Before, edit.After, isAvailable: reason is null, cause);
     }
 
-    private void FollowDrivers(RowEdit<Node> edit)
+    private void FollowDrivers(RowEdit<Node> edit, List<string> failed)
     {
-        foreach (var driver in BrokenDrivers.FailedIn(edit))
+        foreach (var driver in failed)
         {
             disturbances.Note($"the driver {driver} of the node {edit.After!.Name} failed");
         }
@@ -309,7 +311,7 @@ internal sealed class RunHistory(
             disturbances.Note($"the driver {driver} of the node {edit.After!.Name} recovered");
         }
 
-        _run.Broken = _run.Broken.After(edit);
+        _run.Broken = _run.Broken.After(edit, failed);
     }
 
     private void Add(HistoryChange change)

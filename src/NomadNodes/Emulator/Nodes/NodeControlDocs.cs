@@ -65,8 +65,9 @@ internal static class NodeControlDocs
 
     public static readonly EndpointDoc Driver = ControlDocs.Node(
         "Change the health of a node's driver",
-        "The agent [reports the driver](add-and-fail-nodes.md#break-a-driver) as a real one does. `Index` is 0 if nothing has changed. "
-            + "The call returns 400 if the node does not list the driver, and 409 if its machine is off or its heartbeats are stopped.",
+        "The agent [reports the driver](add-and-fail-nodes.md#break-a-driver) as a real one does. If the machine is off or booting, "
+            + "the report takes effect when its agent starts. `Index` is 0 if the node has not changed. The call returns 400 if the node "
+            + "does not list the driver, and 409 if the heartbeats of its running machine are stopped.",
         new BodyDoc(
             "Name is required, and so is Healthy, unless Detected is false.",
             new Example(

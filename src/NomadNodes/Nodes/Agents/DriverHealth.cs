@@ -35,24 +35,32 @@ internal sealed record DriverHealth(string Name, bool Detected, bool Healthy, st
         return node;
     }
 
-    /// <summary>
-    /// Returns the node as its agent registers it after a reboot. Nomad: an agent that starts does not detect a driver that fails. Unlike
-    /// there, attributes such as the driver's version stay, because its recovery has no other source for them.
-    /// </summary>
-    public static Node AfterReboot(Node before, Timestamp at)
+    /// <summary>Returns the node as its agent registers it after a reboot.</summary>
+    public static Node AfterReboot(Node planned, Timestamp at) => AfterRestart(planned, known: planned, at);
+
+    /// <summary>Returns the node as its agent registers it after a restart. A driver whose state the caller changes is as sent.</summary>
+    public static Node AfterRestart(Node sent, Node known, Timestamp at)
     {
-        var node = before;
-        foreach (var (name, info) in before.Drivers ?? CompactMap<DriverInfo>.Empty)
+        var node = sent;
+        foreach (var (name, info) in sent.Drivers ?? CompactMap<DriverInfo>.Empty)
         {
-            if (info is { Detected: true, Healthy: false })
+            if (HasFailed(info) && HasFailed(known.Drivers?.GetValueOrDefault(name)))
             {
-                var undetected = Of(name, info) with { Detected = false };
-                node = undetected.ApplyTo(node, at);
+                node = Of(name, info).AtStart().ApplyTo(node, at);
             }
         }
 
         return node;
     }
+
+    /// <summary>Gets whether the agent has found the driver, and cannot use it.</summary>
+    public static bool HasFailed(DriverInfo? info) => info is { Detected: true, Healthy: false };
+
+    /// <summary>
+    /// Nomad: an agent that starts does not detect a driver that fails. Unlike there, attributes such as the driver's version stay, because
+    /// its recovery has no other source for them.
+    /// </summary>
+    public DriverHealth AtStart() => this with { Detected = Healthy };
 
     /// <summary>Returns the node as its agent sends it with this health. The node must list the driver.</summary>
     public Node ApplyTo(Node node, Timestamp at)

@@ -72,8 +72,7 @@ internal sealed class Machines(NodeAgentStates states, NodeStatusWriteService st
     private void Start(WriteTransaction write, Node sent, TimeSpan readyAfter)
     {
         var id = UuidKey.Of(sent.ID);
-        // A new collection tells the scheduler of the start, so that it wakes blocked jobs.
-        NodeRegistration.Register(write, sent with { Drivers = sent.Drivers?.ToDictionary(StringComparer.Ordinal) });
+        NodeRegistration.Register(write, states.Of(id).AtStart(sent, write.Now));
         var index = write.Index;
         var hadTasks = write.AllocsOnNode(id).Any(alloc => !alloc.IsOverForClient);
         states.RecordStart(id, readyAfter, index, hadTasks);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using NomadNodes.Model;
 
 namespace NomadNodes.Nodes;
@@ -67,6 +68,11 @@ internal sealed record NodeAgentState
 
     public HostUsage Usage { get; init; } = new();
 
+    /// <summary>
+    /// Gets what the agent finds out about its drivers at its next start, by their names, or null. It is kept until that start is saved.
+    /// </summary>
+    public ImmutableDictionary<string, DriverHealth>? DriversAtStart { get; init; }
+
     /// <summary>Gets the node that the agent will register, or null if it has registered.</summary>
     public Node? AbsentNode => Phase switch
     {
@@ -97,6 +103,11 @@ internal sealed record NodeAgentState
 
     /// <summary>Gets the metadata that the client has, which can be newer than that of its stored node.</summary>
     public ClientMetadata MetadataOf(Node node) => Metadata ?? ClientMetadata.Of(node);
+
+    /// <summary>Returns the node as the agent registers it at its start.</summary>
+    public Node AtStart(Node planned, Timestamp now) => (DriversAtStart?.Values ?? [])
+        .Where(health => planned.Drivers?.GetValueOrDefault(health.Name) is not null)
+        .Aggregate(planned, (node, health) => health.AtStart().ApplyTo(node, now));
 
     /// <summary>Returns the state of a rebooting machine that has lost its node. The node of the boot has all its metadata.</summary>
     public NodeAgentState AsNewMachine(AgentPhase.Booting boot) => this with { Phase = boot, Metadata = null, MetadataDueAt = null };

@@ -72,6 +72,12 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentM
 
     public void SetPhase(UuidKey id, AgentPhase phase) => Change(id, state => state with { Phase = phase });
 
+    /// <summary>Plans what an agent that does not run will find out about a driver. Null withdraws that.</summary>
+    public void SetDriverAtStart(UuidKey id, string name, DriverHealth? health) => Change(id, state => state with
+    {
+        DriversAtStart = health is null ? state.DriversAtStart?.Remove(name) : (state.DriversAtStart ?? []).SetItem(name, health),
+    });
+
     /// <summary>Starts a new machine. If it has no time to join, the same write must register its node.</summary>
     public void Boot(Node node, BootTimes times, DateTimeOffset now)
     {
@@ -79,7 +85,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentM
             ? new AgentPhase.Booting(node, now + times.JoinAfter, times.ReadyAfter, ++_boots)
             : AfterJoin(times.ReadyAfter, ++_boots, now);
         _ended = _ended.Remove(UuidKey.Of(node.ID));
-        Change(UuidKey.Of(node.ID), _ => NodeAgentState.Default with { Phase = phase });
+        Change(UuidKey.Of(node.ID), state => new NodeAgentState { Phase = phase, DriversAtStart = state.DriversAtStart });
     }
 
     /// <summary>Turns off the machine of a known node. The faults of its agent end with it.</summary>
@@ -120,6 +126,7 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentM
             StartedAt = now,
             LastHeartbeat = state.LastHeartbeat,
             Usage = state.Usage,
+            DriversAtStart = state.DriversAtStart,
         });
     }
 
@@ -272,6 +279,11 @@ internal sealed class NodeAgentStates([ClusterTime] TimeProvider clock, CurrentM
             case AgentPhase.Purged or AgentPhase.Off { PurgedNode: not null }:
                 SetPhase(id, AgentPhase.Running);
                 break;
+        }
+
+        if (Of(id) is { IsRunning: true, DriversAtStart: not null })
+        {
+            Change(id, state => state with { DriversAtStart = null });
         }
     }
 

@@ -15,6 +15,9 @@ internal sealed class NodeRegistrar(
     Func<Guid> newId,
     CurrentMode mode)
 {
+    // Without the simulation, the test is the agent, and sends all that an agent does.
+    private bool HasSimulatedAgents => mode.Value.Simulation is SimulationMode.Auto;
+
     /// <summary>
     /// Registers either all nodes or none in one write. Each node has a separate index (<see cref="RequestedNode.OldestFirst"/>). Required
     /// values that are missing are generated. A machine that is off starts.
@@ -46,6 +49,7 @@ internal sealed class NodeRegistrar(
                 node = metadata[at]?.ApplyTo(node) ?? node;
                 isOff[at] = known is not null && states.Of(key).IsOff;
                 isRestart[at] = known is not null && !isOff[at] && restartsAgents;
+                node = isRestart[at] && HasSimulatedAgents ? DriverHealth.AfterRestart(node, known!, write.Now) : node;
                 var hasJoined = boot is not null && known is not null && !isOff[at];
                 if ((hasJoined ? NodeAgentErrors.HasJoined(node) : NodeRegistration.Check(write, node)) is { } error)
                 {
@@ -84,11 +88,12 @@ internal sealed class NodeRegistrar(
     /// <summary>Registers a node that has passed its checks, and creates the evaluations that it requires.</summary>
     public void Register(WriteTransaction write, Node node, bool isRestart = false)
     {
-        var hasChanged = NodeRegistration.RegisterDescribed(write, node) is not null;
-        // Nomad: an agent that starts never sends quite the same node. Without the simulation, the test is the agent and sends all of it.
-        if (hasChanged || (isRestart && mode.Value.Simulation is SimulationMode.Auto))
+        var id = UuidKey.Of(node.ID);
+        var hasChanged = NodeRegistration.RegisterDescribed(write, states.Of(id).AtStart(node, write.Now)) is not null;
+        // Nomad: an agent that starts never sends quite the same node.
+        if (hasChanged || (isRestart && HasSimulatedAgents))
         {
-            var stored = write.Nodes.Find(UuidKey.Of(node.ID))!;
+            var stored = write.Nodes.Find(id)!;
             evaluations.Create(write, stored, stored.ModifyIndex);
         }
     }

@@ -50,6 +50,12 @@ internal sealed class NodeStatusWriteService(NodeAgentStates states, NodeEvaluat
             return 0ul;
         }
 
+        // This heartbeat leaves a disconnected node initializing, so its agent must send another.
+        if (changed.Status != status)
+        {
+            states.RecordHeartbeat(id);
+        }
+
         return Put(write, node, changed);
     }
 

@@ -75,6 +75,9 @@ internal sealed record SavedAgents(IReadOnlyDictionary<UuidKey, NodeAgentState> 
         StartIndex = state.StartIndex,
         RestartIndex = state.RestartIndex,
         StartedAt = state.StartedAt,
+        DriversAtStart = state.DriversAtStart,
+        // A node that is returning becomes ready only if its agent is known to send heartbeats.
+        LastHeartbeat = state.LastHeartbeat,
         // A change that has not reached the node keeps the time at which it is due.
         Metadata = state.MetadataDueAt is null ? null : state.Metadata,
         MetadataDueAt = state.MetadataDueAt,

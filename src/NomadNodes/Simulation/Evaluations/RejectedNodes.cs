@@ -75,7 +75,7 @@ internal sealed class RejectedNodes(NodeAgentStates agents) : IStatefulService
 
     // The detection of a driver adds an attribute, and so changes the class of a real node too.
     private static bool NeedsUnhealthyDriver(TaskGroup group, Node node) =>
-        (group.Tasks ?? []).Any(task => node.Drivers?.GetValueOrDefault(task.Driver) is { Detected: true, Healthy: false });
+        (group.Tasks ?? []).Any(task => DriverHealth.HasFailed(node.Drivers?.GetValueOrDefault(task.Driver)));
 
     private sealed record Attempt(ulong Index, IReadOnlyDictionary<string, string> ClassOfNode);
 

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using NomadNodes.Settings;
 using NomadNodes.Tests.Storage;
@@ -9,8 +8,6 @@ namespace NomadNodes.Tests.Emulator.Drivers;
 /// <summary>What the checks and the explanation know of a driver that the test has broken.</summary>
 public sealed class BrokenDriverHistoryTests : DriverTest
 {
-    private const string InOrder = $"in-order?node={TestServer.NodeId}&changes=driver-recovered,eligible";
-
     [Theory]
     [InlineData("mend open", true)]
     [InlineData("open mend", false)]
@@ -18,10 +15,11 @@ public sealed class BrokenDriverHistoryTests : DriverTest
     public async Task Rollout_PassesOnlyIfItReopensANodeWithItsDriver(string steps, bool passes)
     {
         await AddAsync();
-        await ManualCluster.AddNodeAsync(Server, TestServer.OtherId);
+        // This is a recovery too, but comes before the failure.
+        await ActAsync("driver", """{"Name": "java", "Healthy": true}""");
         await SetEligibilityAsync("ineligible");
-        await ActAsync("driver", Broken);
         await ActAsync("reboot", Times);
+        await ActAsync("driver", Broken);
         await StatusAfterAsync("3m");
 
         foreach (var step in steps.Split(' '))
@@ -29,7 +27,7 @@ public sealed class BrokenDriverHistoryTests : DriverTest
             await (step == "mend" ? ActAsync("driver", Mended) : SetEligibilityAsync("eligible"));
         }
 
-        Assert.Equal(passes, await PassesAsync(InOrder));
+        Assert.Equal(passes, await PassesAsync(OpenedAfterRecovery));
     }
 
     [Theory]
@@ -87,16 +85,47 @@ public sealed class BrokenDriverHistoryTests : DriverTest
     }
 
     [Fact]
-    public async Task DriverThatHasNeverWorked_DoesNotCount()
+    public async Task DriverThatTheMachineHasNeverHad_DoesNotCount()
     {
-        await AddAsync(""", "Drivers": {"docker": {"Detected": true, "Healthy": false}, "java": {}}""");
+        await AddAsync(""", "Drivers": {"docker": {"Detected": false, "Healthy": false}, "java": {}}""");
 
         await ActAsync("driver", """{"Name": "java", "Healthy": false}""");
-        await ActAsync("driver", """{"Name": "docker", "Detected": false}""");
         await ActAsync("driver", Mended);
 
         Assert.True(await PassesAsync("unavailable-at-most?count=0"));
         Assert.Empty((await Server.SendOkAsync("GET", "/_emulator/explanation")).GetProperty("Disturbances").EnumerateArray());
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(""", "JoinAfter": "1m" """)]
+    public async Task NodeThatJoinsWithAFailedDriver_IsUnavailable_UntilTheDriverRecovers(string boot)
+    {
+        await AddAsync($$""", "SchedulingEligibility": "ineligible", {{FailedDocker}}{{boot}}""");
+        await StatusAfterAsync("2m");
+        await ActAsync("driver", Mended);
+        await SetEligibilityAsync("eligible");
+        Assert.True(await PassesAsync(OpenedAfterRecovery));
+
+        await ManualCluster.AddNodeAsync(Server, TestServer.OtherId, $"{FailedDocker},");
+
+        Assert.True(await PassesAsync("available-at-least?count=1"));
+        Assert.False(await PassesAsync("available-at-least?count=2"));
+    }
+
+    [Fact]
+    public async Task SeededNodeWithAFailedDriver_IsAvailable_AlsoWhenItReturnsAfterAPurge()
+    {
+        await UseAsync(await TestServer.StartAsync(settings =>
+            Manual(settings) with { Simulation = new SimulationSettings { RejoinAfterPurge = true } }));
+        var seed = $$"""{"Fill": true, "Nodes": [{"ID": "{{TestServer.NodeId}}", "Status": "ready", {{FailedDocker}} }]}""";
+        await Server.SendOkAsync("PUT", "/_emulator/state", seed);
+        Assert.True(await IsAvailableAsync());
+
+        await Server.SendOkAsync("PUT", $"{Node}/purge");
+
+        Assert.Equal("ready", await StatusAfterAsync("1m"));
+        Assert.True(await IsAvailableAsync());
     }
 
     [Fact]
@@ -173,18 +202,5 @@ public sealed class BrokenDriverHistoryTests : DriverTest
                 await Server.SendOkAsync("POST", "/_emulator/snapshots/broken/restore", body);
                 break;
         }
-    }
-
-    private async Task<bool> IsAvailableAsync()
-    {
-        await Server.SendOkAsync("DELETE", "/_emulator/history");
-        return await PassesAsync("available-at-least?count=1");
-    }
-
-    private async Task<bool> PassesAsync(string rule)
-    {
-        var (status, text) = await Server.SendAsync("GET", $"/_emulator/history/check/{rule}");
-        Assert.True(status is HttpStatusCode.OK or HttpStatusCode.ExpectationFailed, text);
-        return status is HttpStatusCode.OK;
     }
 }

@@ -77,18 +77,15 @@ public sealed class DriverCallTests : DriverTest
         Assert.Equal(["Name: the node has no drivers. Register it with \"Fill\": true, or with Drivers."], errors);
     }
 
-    [Theory]
-    [InlineData("terminate", null, "The machine is off")]
-    [InlineData("reboot", Times, "The machine is off")]
-    [InlineData("silence", """{"Silent": true}""", "The node is silent")]
-    public async Task AgentThatCannotReport_IsRefused(string call, string? body, string error)
+    [Fact]
+    public async Task SilentAgent_IsRefused()
     {
         await AddAsync();
-        await ActAsync(call, body);
+        await ActAsync("silence", """{"Silent": true}""");
 
         var errors = await Server.ErrorsAsync(HttpStatusCode.Conflict, "PUT", $"{Agent}/driver", Broken);
 
-        Assert.StartsWith(error, Assert.Single(errors), StringComparison.Ordinal);
+        Assert.StartsWith("The node is silent", Assert.Single(errors), StringComparison.Ordinal);
         Assert.True(await IsHealthyAsync());
     }
 

@@ -27,6 +27,7 @@ public sealed class JobWaitingForDriverTests : DriverTest
     [Theory]
     [InlineData("mend reboot")]
     [InlineData("reboot mend")]
+    [InlineData("resend mend")]
     [InlineData("mend long-reboot")]
     [InlineData("ineligible mend reboot eligible")]
     [InlineData("ineligible mend long-reboot eligible")]
@@ -105,6 +106,7 @@ public sealed class JobWaitingForDriverTests : DriverTest
                 "reboot" => ActAsync("reboot", """{"ByService": false}"""),
                 "long-reboot" => ActAsync("reboot", Times),
                 "restart-agent" => AddAsync(),
+                "resend" => Server.SendOkAsync("PUT", "/_emulator/nodes", (await Server.ReadNodeAsync()).GetRawText()),
                 "metadata" => Server.SendOkAsync("POST", $"/v1/client/metadata?node_id={TestServer.NodeId}", """{"Meta": {"a": "b"}}"""),
                 "restore" => SaveAndRestoreAsync(),
                 "import" => Server.SendOkAsync("PUT", "/_emulator/state", (await Server.SendAsync("GET", "/_emulator/state")).Text),

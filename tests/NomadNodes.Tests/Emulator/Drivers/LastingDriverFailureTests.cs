@@ -5,7 +5,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Emulator.Drivers;
 
-/// <summary>What a reboot, a purge and a replaced state do to a driver that has failed.</summary>
+/// <summary>What a start of the agent, a purge and a replaced state do to a driver that has failed.</summary>
 public sealed class LastingDriverFailureTests : DriverTest
 {
     [Fact]
@@ -36,6 +36,32 @@ public sealed class LastingDriverFailureTests : DriverTest
         await Server.SendOkAsync("PUT", "/_emulator/nodes", (await Server.ReadNodeAsync()).GetRawText());
 
         Assert.False((await DriverAsync()).GetProperty("Detected").GetBoolean());
+    }
+
+    [Theory]
+    [InlineData(Broken, false)]
+    [InlineData(Mended, true)]
+    [InlineData("""{"Name": "docker", "Detected": false}""", true)]
+    public async Task RestartOfTheAgent_MakesAFailedDriverUndetected_UnlessItsRequestChangesTheDriver(string earlier, bool isDetected)
+    {
+        await AddAsync();
+        await ActAsync("driver", earlier);
+
+        await AddAsync($",{FailedDocker}");
+
+        Assert.Equal((isDetected, false), (await IsDetectedAsync(), await IsHealthyAsync()));
+    }
+
+    [Fact]
+    public async Task RestartOfTheAgent_IsAsSent_WithoutTheSimulation()
+    {
+        await UseAsync(await TestServer.StartAsync(settings =>
+            Manual(settings) with { Simulation = new SimulationSettings { Mode = SimulationMode.Manual } }));
+        await AddAsync($",{FailedDocker}");
+
+        await AddAsync($",{FailedDocker}");
+
+        Assert.True(await IsDetectedAsync());
     }
 
     [Theory]
