@@ -60,12 +60,12 @@ public sealed class ConnectTests
     [Fact]
     public async Task FirstCall_RefusesAServerThatLacksHints()
     {
-        await using var old = await OtherServer.StartAsync(app => app.MapGet("/_emulator/{**path}", () => """{"Version": "0.19.0"}"""));
+        await using var old = await OtherServer.StartAsync(app => app.MapGet("/_emulator/{**path}", () => """{"Version": "0.22.0"}"""));
         await using var nomad = NomadServer.Connect(old.Address);
 
         var error = await Assert.ThrowsAsync<NotSupportedException>(() => nomad.Nodes.ListAsync());
 
-        Assert.Equal("NomadNodes 0.19.0 lacks some hints. Upgrade the server to 0.20 or later.", error.Message);
+        Assert.Equal("NomadNodes 0.22.0 is too old for this fixture. Upgrade it to 0.23 or later.", error.Message);
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class ConnectTests
         var questions = 0;
         await using var server = await OtherServer.StartAsync(app =>
         {
-            app.MapGet("/_emulator", () => $$"""{"Version": "0.20.0", "Index": {{++questions}}}""");
+            app.MapGet("/_emulator", () => $$"""{"Version": "0.23.0", "Index": {{++questions}}}""");
             app.MapGet("/_emulator/warnings/check", () => "{}");
         });
         await using var nomad = NomadServer.Connect(server.Address);

@@ -6,8 +6,8 @@ namespace NomadNodes.Testing.Control;
 /// <summary>Asks a server in another process for its version, before the first call. This type is thread-safe.</summary>
 internal sealed class VersionCheck
 {
-    // An older server lacks some hints, so a wrong service can pass with it.
-    private static readonly Version OldestServer = new(0, 20);
+    // An older server lacks what the manual's recipes need, so a wrong service can pass with it.
+    private static readonly Version OldestServer = new(0, 23);
 
     private volatile bool _hasPassed;
 
@@ -29,7 +29,7 @@ internal sealed class VersionCheck
 
         if (version < OldestServer)
         {
-            throw new NotSupportedException($"NomadNodes {version} lacks some hints. Upgrade the server to {OldestServer} or later.");
+            throw new NotSupportedException($"NomadNodes {version} is too old for this fixture. Upgrade it to {OldestServer} or later.");
         }
 
         _hasPassed = true;

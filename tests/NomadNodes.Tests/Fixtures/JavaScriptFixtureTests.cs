@@ -57,7 +57,7 @@ public sealed class JavaScriptFixtureTests
             Command.TestRunnerLimit, directory.Path, [new("NOMAD_EMULATOR_ADDR", old.Urls.Single())], "node", "threads.mjs");
 
         Assert.Equal(1, code);
-        Assert.Contains("needs NomadNodes 0.20 or later", output, StringComparison.Ordinal);
+        Assert.Contains("needs NomadNodes 0.23 or later", output, StringComparison.Ordinal);
     }
 
     [ToolsFact("node")]
