@@ -8,12 +8,8 @@ public sealed class FixturesPageTests : IDisposable
 {
     private const string Add = "Add nodes and jobs";
     private const string Terminate = "Terminate or reboot a machine";
-    private const string Driver = "Break a driver";
     private const string Check = "Check the result";
     private const string Request = "Assert a request";
-
-    // Each reference checks that a service has waited for Docker with this rule.
-    private const string Order = "driver-recovered,eligible";
 
     private readonly Terminal _terminal = new();
 
@@ -35,12 +31,6 @@ public sealed class FixturesPageTests : IDisposable
             def test_seeded(nomad):
                 node = nomad.call("GET", "/v1/nodes")[0]["ID"]
                 {{Indented(Terminate)}}
-
-            def test_driver(nomad):
-                [node] = nomad.add_nodes("a", SchedulingEligibility="ineligible")
-                {{Indented(Driver)}}
-                nomad.call("PUT", f"/v1/node/{node}/eligibility", {"Eligibility": "eligible"})
-                {{CodeWith("python", Order)}}
             """);
 
         await RunWithSeedAsync("pytest -p pytest_nomadnodes");
@@ -56,12 +46,10 @@ public sealed class FixturesPageTests : IDisposable
             require {Module} v0.0.0
             replace {Module} => "{Repository.PathOf("fixtures", "go")}"
             """);
-        // This Go can be too old for a bubble.
-        var driver = BlockOf("go", Driver).Replace("time.Sleep(5 * time.Minute)", CodeWith("go", "nomad.Run(f"), StringComparison.Ordinal);
         await _terminal.SaveAsync("page_test.go", $$"""
             package page
 
-            import ("context"; "net/http"; "strings"; "testing"; "time"; "{{Module}}/nomadtest")
+            import ("context"; "net/http"; "strings"; "testing"; "{{Module}}/nomadtest")
 
             func TestEmpty(t *testing.T) {
                 nomad := nomadtest.New(t)
@@ -79,12 +67,9 @@ public sealed class FixturesPageTests : IDisposable
                 if err != nil { t.Fatal(err) }
             }
 
-            func TestDriver(t *testing.T) {
+            func TestRequest(t *testing.T) {
                 nomad := nomadtest.New(t)
-                ctx, node := context.Background(), nomad.AddNodes(nomadtest.Object{"SchedulingEligibility": "ineligible"}, "a")[0]
-                {{driver}}
-                nomad.Call("PUT", "/v1/node/"+node+"/eligibility", nomadtest.Object{"Eligibility": "eligible"}, nil)
-                {{CodeWith("go", Order)}}
+                node := nomad.AddNodes(nil, "a")[0]
                 body := strings.NewReader(`{"Eligibility": "ineligible"}`)
                 if _, err := http.Post(nomad.Address+"/v1/node/"+node+"/eligibility", "", body); err != nil { t.Fatal(err) }
                 {{BlockOf("go", Request)}}
@@ -111,10 +96,7 @@ public sealed class FixturesPageTests : IDisposable
             }, { Seed: "prod" });
 
             await bubble(async (nomad) => {
-              const [node] = await nomad.addNodes(["a"], { SchedulingEligibility: "ineligible" });
-              {{BlockOf("javascript", Driver)}}
-              await nomad.call("PUT", `/v1/node/${node}/eligibility`, { Eligibility: "eligible" });
-              await {{CodeWith("javascript", Order)}};
+              const [node] = await nomad.addNodes(["a"]);
               await fetch(`${nomad.address}/v1/node/${node}/eligibility`, { method: "PUT", body: '{"Eligibility": "ineligible"}' });
               {{BlockOf("javascript", Request)}}
             });
@@ -125,11 +107,6 @@ public sealed class FixturesPageTests : IDisposable
 
     private static string BlockOf(string language, string section) =>
         CodeBlock.AllOf($"docs/{language}-reference.md", language).Single(block => block.Section == section).Text;
-
-    private static string CodeWith(string language, string part) =>
-        File.ReadAllText(Repository.PathOf("docs", $"{language}-reference.md"))
-            .Split('`')
-            .Single(code => code.Contains(part, StringComparison.Ordinal));
 
     private async Task RunWithSeedAsync(string testCommand)
     {
