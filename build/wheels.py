@@ -53,6 +53,11 @@ def python_version(version: str) -> str:
     return "".join(parts.groups(default=""))
 
 
+def only_with(extra: str, dependency: str) -> str:
+    package, _, condition = dependency.partition("; ")
+    return f"{package}; ({condition}) and extra == '{extra}'" if condition else f"{package}; extra == '{extra}'"
+
+
 def metadata_of(project: dict[str, Any]) -> str:
     extras = project["optional-dependencies"]
     headers = [
@@ -64,7 +69,7 @@ def metadata_of(project: dict[str, Any]) -> str:
         f"Requires-Python: {project['requires-python']}",
         *(f"Requires-Dist: {dependency}" for dependency in project["dependencies"]),
         *(f"Provides-Extra: {extra}" for extra in extras),
-        *(f"Requires-Dist: {dependency}; extra == '{extra}'" for extra in extras for dependency in extras[extra]),
+        *(f"Requires-Dist: {only_with(extra, dependency)}" for extra in extras for dependency in extras[extra]),
         "Description-Content-Type: text/markdown",
     ]
     return "\n".join([*headers, "", (PLUGIN / project["readme"]).read_text("utf-8")])
