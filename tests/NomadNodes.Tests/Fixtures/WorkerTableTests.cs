@@ -33,7 +33,7 @@ public sealed class WorkerTableTests
     {
         using var directory = new AgentDirectory();
         TestData.CopyGoFixtureTo(Path.Combine(directory.Path, "nomadtest"));
-        File.Copy(Repository.PathOf("samples/python/conftest.py"), Path.Combine(directory.Path, "conftest.py"));
+        File.Copy(Repository.PathOf("samples/python/pytest.ini"), Path.Combine(directory.Path, "pytest.ini"));
         TestData.CopyTo(directory.Path, "workers");
         await File.WriteAllTextAsync(Path.Combine(directory.Path, "go.mod"), "module backup\n\ngo 1.19\n");
         var build = await RunAsync(directory, "go", "test", "-c", "-vet=off", "-o", "backup.exe");
