@@ -41,6 +41,21 @@ public sealed class HostCallTests
     }
 
     [Fact]
+    public async Task RequestToAMockOnTheClock_KeepsTheClock()
+    {
+        await using var rig = await CallRig.StartAsync();
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        builder.Services.AddNomadClock(rig.Nomad);
+        await using var mock = builder.Build();
+        mock.Run(_ => rig.WorkAsync(CallRig.Slow));
+        await mock.StartAsync();
+        using var client = new HttpClient();
+
+        Assert.Equal(TimeSpan.Zero, await rig.RunCallAsync(stop => client.GetStringAsync(mock.Urls.Single(), stop)));
+    }
+
+    [Fact]
     public async Task PortOfADisposedService_BelongsToAnotherServer()
     {
         await using var rig = await CallRig.StartAsync();

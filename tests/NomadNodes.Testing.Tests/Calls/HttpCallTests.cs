@@ -79,6 +79,24 @@ public sealed class HttpCallTests
     }
 
     [Fact]
+    public async Task RunThatEndsAtATick_WaitsForItsRequest_AlsoBesideAHeartbeat()
+    {
+        await using var rig = await CallRig.StartAsync();
+        await using var cloud = await MockCloud.StartAsync(_ => rig.WorkAsync(CallRig.Slow));
+        var (time, tick) = (rig.Nomad.Clock.Provider, TimeSpan.FromSeconds(1));
+        await using var heartbeat = time.CreateTimer(_ => { }, state: null, tick, CallRig.Slow / 4);
+        var round = Task.Run(async () =>
+        {
+            await Task.Delay(tick, time).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            await cloud.CallAsync();
+        });
+
+        await rig.Nomad.Clock.RunForAsync(tick);
+
+        Assert.True(round.IsCompletedSuccessfully);
+    }
+
+    [Fact]
     public async Task FailedRequest_Ends()
     {
         await using var rig = await CallRig.StartAsync();
