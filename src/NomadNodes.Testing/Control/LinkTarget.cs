@@ -31,6 +31,9 @@ internal sealed record LinkTarget(Uri Address, string? Cluster = null, string? C
     /// <summary>Gets the page of the dashboard. It is at the server's port, where the user can choose any cluster.</summary>
     public Uri Dashboard { get; init; } = new(Address, "/_emulator/ui/");
 
+    /// <summary>Gets whether an address is that of the cluster, or of one of its machines, which have further ones on loopback.</summary>
+    public bool IsCluster(Endpoint endpoint) => endpoint == Endpoint.Of(Address) || (endpoint.IsLoopback && endpoint.Port == Address.Port);
+
     /// <summary>
     /// Gets the address of the dashboard with the tokens of a server in this process. They are in the fragment, which a browser does not
     /// send. The tokens of another server outlive the test, so they are left out.

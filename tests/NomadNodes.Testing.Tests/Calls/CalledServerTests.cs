@@ -59,7 +59,7 @@ public sealed class CalledServerTests
     [Fact]
     public void EndWithoutABegin_HidesNoLaterCall()
     {
-        var calls = new ServiceCalls(new LinkTarget(new Uri("http://nomad.example")));
+        var calls = new ServiceCalls();
 
         calls.Count("database", -1);
         calls.Count("database", 1);
@@ -74,7 +74,7 @@ public sealed class CalledServerTests
     [InlineData("https://nomad.example", "https://nomad.example", true)]
     [InlineData("https://nomad.example", "https://cloud.nomad.example", false)]
     public void Address_IsThatOfTheCluster_OrOfAnotherServer(string cluster, string address, bool isCluster) =>
-        Assert.Equal(isCluster, new ServiceCalls(new LinkTarget(new Uri(cluster))).IsCluster(Endpoint.Of(new Uri(address))));
+        Assert.Equal(isCluster, new LinkTarget(new Uri(cluster)).IsCluster(Endpoint.Of(new Uri(address))));
 
     private void Call(int seconds)
     {

@@ -61,11 +61,11 @@ public sealed class HostCallTests
         await using var rig = await CallRig.StartAsync();
         var app = await StartOnKestrelAsync(rig);
         var endpoint = Endpoint.Of(new Uri(app.Urls.Single()));
-        var before = rig.Nomad.Link.Clock.Calls.IsService(endpoint);
+        var before = rig.Nomad.Link.Hosts.IsService(endpoint);
 
         await app.DisposeAsync();
 
-        Assert.Equal((true, false), (before, rig.Nomad.Link.Clock.Calls.IsService(endpoint)));
+        Assert.Equal((true, false), (before, rig.Nomad.Link.Hosts.IsService(endpoint)));
     }
 
     [Fact]

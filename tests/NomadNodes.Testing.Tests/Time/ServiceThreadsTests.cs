@@ -5,8 +5,6 @@ namespace NomadNodes.Testing.Tests.Time;
 
 public sealed class ServiceThreadsTests
 {
-    private static ServiceCalls Calls => new(new LinkTarget(new Uri("http://nomad.example")));
-
     // A thread that waits in the operating system, such as the file watcher of a generic host, has the same state as this one.
     [Theory]
     [InlineData(TaskCreationOptions.None, false, true)]
@@ -14,7 +12,7 @@ public sealed class ServiceThreadsTests
     [InlineData(TaskCreationOptions.LongRunning, false, false)]
     public async Task Thread_Counts_IfItIsOfThePool_OrUsesTheClock(TaskCreationOptions options, bool usesClock, bool counts)
     {
-        var threads = new ServiceThreads(Calls);
+        var threads = new ServiceThreads(isOtherServer: _ => true);
         using var stop = new CancellationTokenSource();
         var hasBegun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var work = StartAsync();
@@ -49,7 +47,7 @@ public sealed class ServiceThreadsTests
     [Fact]
     public void Thread_DoesNotCount_WhileItBlocks()
     {
-        var threads = new ServiceThreads(Calls);
+        var threads = new ServiceThreads(isOtherServer: _ => true);
         using var hasBegun = new ManualResetEventSlim();
         using var stop = new ManualResetEventSlim();
         var thread = new Thread(() =>

@@ -33,7 +33,7 @@ internal static class HttpCalls
             calls.End(id);
         }
         else if (raised.Key == RequestEvent && ServerOf(raised.Read("Request") as HttpRequestMessage) is { } server
-            && !calls.IsCluster(server) && !calls.IsService(server))
+            && ServiceThreads.IsOtherServerOfThisFlow(server))
         {
             calls.Begin(id, server.ToString());
         }

@@ -1,13 +1,11 @@
 namespace NomadNodes.Testing.Control;
 
 /// <summary>The calls of the service to other servers than its cluster, such as a cloud or a database. This type is thread-safe.</summary>
-/// <param name="cluster">The cluster, whose server judges the requests to it.</param>
-internal sealed class ServiceCalls(LinkTarget cluster)
+internal sealed class ServiceCalls
 {
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<string, CalledServer> _servers = [];
     private readonly Dictionary<Guid, CalledServer> _open = [];
-    private readonly List<int> _portsOfService = [];
     private IReadOnlyCollection<string> _knownToWait = [];
     private volatile int _changes;
 
@@ -35,39 +33,6 @@ internal sealed class ServiceCalls(LinkTarget cluster)
             {
                 return [.. _servers.Where(server => server.Value.HasOnlyWaited).Select(server => server.Key)];
             }
-        }
-    }
-
-    /// <summary>Gets whether an address is that of the cluster, or of one of its machines, which have further ones on loopback.</summary>
-    public bool IsCluster(Endpoint endpoint) =>
-        endpoint == Endpoint.Of(cluster.Address) || (endpoint.IsLoopback && endpoint.Port == cluster.Address.Port);
-
-    /// <summary>Notes where the service listens. A request to it is no work of another server, and can wait for the clock.</summary>
-    public void AddPortsOfService(IEnumerable<int> ports)
-    {
-        lock (_lock)
-        {
-            _portsOfService.AddRange(ports);
-        }
-    }
-
-    /// <summary>Notes that a host has ended, so a mock can get its ports.</summary>
-    public void RemovePortsOfService(IEnumerable<int> ports)
-    {
-        lock (_lock)
-        {
-            foreach (var port in ports)
-            {
-                _portsOfService.Remove(port);
-            }
-        }
-    }
-
-    public bool IsService(Endpoint endpoint)
-    {
-        lock (_lock)
-        {
-            return endpoint.IsLoopback && _portsOfService.Contains(endpoint.Port);
         }
     }
 

@@ -7,14 +7,14 @@ namespace NomadNodes.Testing.Control;
 /// Learns of the hosts that a factory builds, before they start. WebApplicationFactory returns its host only after the start, or not at
 /// all if a worker fails early. It finds that host by the same diagnostic event.
 /// </summary>
-internal sealed class BuiltHosts(Action<IHost> built) : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
+internal sealed class BuiltHosts(Action<IHost> built)
 {
     // The events of all hosts in the process have one source, and runs are parallel.
     private static readonly AsyncLocal<BuiltHosts?> Current = new();
 
     public IHost Call(Func<IHost> factory)
     {
-        using var subscription = DiagnosticListener.AllListeners.Subscribe(this);
+        using var subscription = DiagnosticListener.AllListeners.Subscribe(new Observer<DiagnosticListener>(Listen));
         Current.Value = this;
         try
         {
@@ -26,28 +26,20 @@ internal sealed class BuiltHosts(Action<IHost> built) : IObserver<DiagnosticList
         }
     }
 
-    public void OnNext(DiagnosticListener value)
+    private void Listen(DiagnosticListener source)
     {
-        if (Current.Value == this && value.Name == "Microsoft.Extensions.Hosting")
+        if (Current.Value == this && source.Name == "Microsoft.Extensions.Hosting")
         {
             // The subscription ends with the listener, when the host is built.
-            value.Subscribe(this);
+            source.Subscribe(new Observer<KeyValuePair<string, object?>>(Hear));
         }
     }
 
-    public void OnNext(KeyValuePair<string, object?> value)
+    private void Hear(KeyValuePair<string, object?> raised)
     {
-        if (value is { Key: "HostBuilt", Value: IHost host })
+        if (raised is { Key: "HostBuilt", Value: IHost host })
         {
             built(host);
         }
-    }
-
-    public void OnCompleted()
-    {
-    }
-
-    public void OnError(Exception error)
-    {
     }
 }

@@ -17,8 +17,7 @@ internal static class HostRun
     /// <exception cref="NomadAssertionException">A worker or the stop has failed.</exception>
     public static async Task RunAsync(ServerLink link, ServiceHost host, Task work, RunGoal goal, CancellationToken cancellationToken)
     {
-        link.Hosts.Add(host);
-        host.AddTo(link.NewHosts);
+        link.Hosts.AddToRun(host);
         try
         {
             await SupervisedRun.RunAsync(link, work, goal with { Host = host }, cancellationIsFailure: true, cancellationToken);

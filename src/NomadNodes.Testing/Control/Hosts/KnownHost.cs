@@ -30,6 +30,9 @@ internal sealed class KnownHost
 
     public HostedServices HostedServices { get; }
 
+    /// <summary>Gets or sets the ports of a host that is known to be the service, and no mock, while it listens.</summary>
+    public IReadOnlyList<int> PortsOfService { get; set; } = [];
+
     /// <summary>Gets whether the host was disposed. That needs no stop, so only the container shows it.</summary>
     public bool IsDisposed
     {

@@ -1,27 +1,13 @@
-using System.Collections.Concurrent;
-
 namespace NomadNodes.Testing.Control;
 
-/// <summary>The hosts for whose start or workers the runs of a clock may still have to wait. This type is thread-safe.</summary>
-internal sealed class NewHosts(ServerLink link)
+/// <summary>Judges whether a clock run must still wait for the start or the workers of a host. This type is thread-safe.</summary>
+internal sealed class NewHosts(LinkHosts hosts)
 {
-    private readonly ConcurrentDictionary<NewHost, bool> _followed = [];
-
-    /// <summary>Begins to follow a host, unless it is known. So a run waits for each host only once.</summary>
-    public NewHost Add(KnownHost host)
-    {
-        var added = host.GetOrAddStart(link);
-        _followed.TryAdd(added, true);
-        RemoveEnded();
-        return added;
-    }
-
     /// <summary>Reads the phase of each host that has one.</summary>
     public async Task<Dictionary<NewHost, StartPhase>> ReadPhasesAsync()
     {
-        RemoveEnded();
         Dictionary<NewHost, StartPhase> phases = [];
-        foreach (var host in _followed.Keys)
+        foreach (var host in hosts.Starts)
         {
             var phase = await host.ReadPhaseAsync();
             if (phase is not StartPhase.None)
@@ -57,13 +43,5 @@ internal sealed class NewHosts(ServerLink link)
         }
 
         return null;
-    }
-
-    private void RemoveEnded()
-    {
-        foreach (var host in _followed.Keys.Where(host => host.IsOver))
-        {
-            _followed.TryRemove(host, out _);
-        }
     }
 }

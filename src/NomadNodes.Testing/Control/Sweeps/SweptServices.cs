@@ -89,7 +89,7 @@ internal sealed class SweptServices(NomadServer nomad, SweptClocks clocks)
         clocks.AddHost(host);
         host.IsWatchedBySweep = true;
         host.Guard(nomad.Link.Guard);
-        host.AddTo(FindClusterOfService().NewHosts);
+        FindClusterOfService().Hosts.Add(host.Known);
         host.Supervise(() => FindClusterOfService().Clock.Holds.Add("the stop of a host"));
     }
 

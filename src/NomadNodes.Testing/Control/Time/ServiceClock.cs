@@ -18,7 +18,8 @@ internal sealed class ServiceClock(ServerLink link)
 
     public ClockHolds Holds { get; } = new();
 
-    public ServiceThreads Threads { get; } = new(new ServiceCalls(link.Target));
+    // The server judges the requests to the cluster.
+    public ServiceThreads Threads { get; } = new(endpoint => !link.Target.IsCluster(endpoint) && !link.Hosts.IsService(endpoint));
 
     public ServiceCalls Calls => Threads.Calls;
 

@@ -8,8 +8,8 @@ namespace NomadNodes.Testing.Control;
 /// of the service is each asynchronous flow that has used the clock or belongs to a host on that clock, and what that flow has started on
 /// the thread pool. This type is thread-safe.
 /// </summary>
-/// <param name="calls">Receives the calls that this code makes.</param>
-internal sealed class ServiceThreads(ServiceCalls calls)
+/// <param name="isOtherServer">Returns whether a request of this code to an address is one of its <see cref="Calls"/>.</param>
+internal sealed class ServiceThreads(Func<Endpoint, bool> isOtherServer)
 {
     // A thread that waits in a call of the operating system looks like one that runs.
     private static readonly TimeSpan LongestRun = TimeSpan.FromSeconds(5);
@@ -29,13 +29,16 @@ internal sealed class ServiceThreads(ServiceCalls calls)
     /// <summary>Gets the calls of the service to which the calling code belongs, or null if it belongs to none.</summary>
     public static ServiceCalls? CallsOfThisFlow => Flow.Value?.Calls;
 
-    public ServiceCalls Calls => calls;
+    public ServiceCalls Calls { get; } = new();
 
     /// <summary>Gets whether another thread runs code of the service.</summary>
     public bool IsAnyRunning => _entered.Any(static entry =>
         entry.Key != Thread.CurrentThread
         && (entry.Key.ThreadState & (System.Threading.ThreadState.WaitSleepJoin | System.Threading.ThreadState.Stopped)) == 0
         && Stopwatch.GetElapsedTime(entry.Value) < LongestRun);
+
+    /// <summary>Gets whether the calling code belongs to a service for which this address is that of another server.</summary>
+    public static bool IsOtherServerOfThisFlow(Endpoint endpoint) => Flow.Value?.IsOtherServer(endpoint) is true;
 
     /// <summary>Stops counting the rest of the calling asynchronous method as code of a service.</summary>
     public static void Unmark() => Flow.Value = null;
@@ -47,6 +50,8 @@ internal sealed class ServiceThreads(ServiceCalls calls)
         Flow.Value = this;
         Enter();
     }
+
+    private bool IsOtherServer(Endpoint endpoint) => isOtherServer(endpoint);
 
     private void Enter() => _entered.TryAdd(Thread.CurrentThread, Stopwatch.GetTimestamp());
 }
