@@ -173,7 +173,7 @@ internal sealed class ChildCommand : IDisposable
                 _running.Remove(process);
             }
 
-            await _orphans.EndAsync(process);
+            await _orphans.EndAsync(process, kill);
         }
     }
 

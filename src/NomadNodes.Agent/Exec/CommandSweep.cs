@@ -53,6 +53,8 @@ internal sealed class CommandSweep(
             RequireAll = plan.RequireAll,
             RealTime = plan.RealTime,
             ComparesWithCleanRun = runner.ComparesWithCleanRun,
+            NeedsCrash = plan.NamesCrash,
+            HowToCrash = runner.HowToCrash(plan),
             ParallelRuns = plan.ParallelRuns,
             Progress = _ => ExecConsole.LogProgress(_loop!.Report!.Tally),
         };

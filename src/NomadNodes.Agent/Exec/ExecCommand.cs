@@ -61,7 +61,7 @@ internal static class ExecCommand
                 HintsFail: hintsFail,
                 Allowed: [.. (parsed.GetValue(allow) ?? []).SelectMany(kinds => kinds.Split(','))]);
             var errors = new List<string>();
-            var plan = sweep.Read(parsed, errors);
+            var plan = sweep.Read(parsed, parsed.GetValue(script), errors);
             var untidy = clutter.Read(parsed, errors);
             return RunAsync(parsed.GetValue(settings) ?? [], words, parsed.GetValue(script), untidy, rules, plan, errors);
         });

@@ -16,6 +16,9 @@ internal interface ICommandRunner
     /// <summary>Gets the note for a run outside a sweep in which nothing has contacted the server, or null for no note.</summary>
     string? NoteOfUnusedServer { get; }
 
+    /// <inheritdoc cref="SweepSetup.HowToCrash"/>
+    string? HowToCrash(SweepPlan plan);
+
     ServerOptions OptionsFor(ServerSettings settings);
 
     /// <summary>Makes a run outside a sweep, with the streams of this process.</summary>

@@ -59,7 +59,9 @@ internal sealed class Orphans : IDisposable
     }
 
     /// <summary>Sends SIGTERM to each orphan of a command, and SIGKILL if it has not ended after some time.</summary>
-    public async Task EndAsync(Process command)
+    /// <param name="command">The command, which has ended.</param>
+    /// <param name="kill">A token that ends this time, so that the orphans of a killed command run no trap.</param>
+    public async Task EndAsync(Process command, CancellationToken kill)
     {
         string? mark;
         lock (_lock)
@@ -82,13 +84,13 @@ internal sealed class Orphans : IDisposable
                 return;
             }
 
-            var signal = waited.Elapsed < Grace ? UnixSignals.Terminate : UnixSignals.Kill;
+            var signal = waited.Elapsed < Grace && !kill.IsCancellationRequested ? UnixSignals.Terminate : UnixSignals.Kill;
             foreach (var orphan in running.Where(orphan => asked.Add(orphan) || signal == UnixSignals.Kill))
             {
                 UnixSignals.Send(orphan, signal);
             }
 
-            await Task.Delay(LookInterval);
+            await Task.Delay(LookInterval, CancellationToken.None);
         }
     }
 

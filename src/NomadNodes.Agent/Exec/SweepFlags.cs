@@ -31,8 +31,8 @@ internal sealed class SweepFlags
     private readonly Option<string> _failures = CommandLine.Text(
         "--failures",
         "NAME,…",
-        "Inject these failures (default: error,errors,lost,slow,election,no-quorum,lag). "
-            + "To also break event streams, use default,cut,closed,gap");
+        "Inject these failures (default: error,errors,lost,slow,election,no-quorum,lag, and crashes of a restartable service). "
+            + "To also break event streams, use default,cut,closed,gap. To also kill a script, use default,crash-before,crash-after");
     private readonly Option<string> _depth = CommandLine.Text(
         "--depth", "N", "Inject failures into the first N requests of each method and route (default: two writes, and one read or watch)");
     private readonly Option<string> _parallel = CommandLine.Text(
@@ -49,9 +49,6 @@ internal sealed class SweepFlags
     private readonly Option<bool> _realTime = CommandLine.Switch(
         RealTimeName, "Let injected failures last in real time, to test timeouts and retries that do not use the cluster's clock");
 
-    public static string CrashError(string place) =>
-        $"{place}: a crash needs NomadSweep in .NET, because exec does not know the process of the service.";
-
     /// <summary>
     /// Names the option, and not a whole command. That would lack what the user has put around <c>exec</c>, such as a <c>PATH</c> with a
     /// stand-in for ssh.
@@ -62,7 +59,7 @@ internal sealed class SweepFlags
         Array.ForEach<Option>([_sweep, _only, _failures, _depth, _parallel, _timeout, _requireAll, _realTime], command.Add);
 
     /// <summary>Returns null if there is no sweep.</summary>
-    public SweepPlan? Read(ParseResult parsed, List<string> errors)
+    public SweepPlan? Read(ParseResult parsed, bool isScript, List<string> errors)
     {
         var only = parsed.GetValue(_only);
         if (only is null && !parsed.GetValue(_sweep))
@@ -73,16 +70,14 @@ internal sealed class SweepFlags
             return null;
         }
 
-        var failures = SweepFailure.ParseList(parsed.GetValue(_failures), _failures.Name, errors);
-        if (failures.Exists(failure => failure.IsCrash))
-        {
-            errors.Add(CrashError(_failures.Name));
-        }
-
+        // A test gets a crash only if it says that its service can restart. A script cannot say that.
+        var names = parsed.GetValue(_failures);
+        var failures = SweepFailure.ParseList(names, _failures.Name, errors, defaultHasCrashes: !isScript);
         var depth = ReadNumber(parsed, _depth, RunName.MaxDepth, errors);
         return new SweepPlan(only, failures, RunName.NumberOfPoint(only) ?? depth, ReadTimeout(parsed.GetValue(_timeout), errors))
         {
             ParallelRuns = ReadNumber(parsed, _parallel, MostParallelRuns, errors) ?? 1,
+            NamesCrash = SweepFailure.ParseList(names, _failures.Name, []).Exists(failure => failure.IsCrash),
             RequireAll = parsed.GetValue(_requireAll),
             RealTime = parsed.GetValue(_realTime),
         };
@@ -125,6 +120,12 @@ internal sealed class SweepFlags
 internal sealed record SweepPlan(string? Only, IReadOnlyList<SweepFailure> Failures, int? Depth, TimeSpan? RunTimeout)
 {
     public string? OnlyRun => RunName.NumberOfPoint(Only) is null ? Only : null;
+
+    /// <summary>Gets whether a run can get a crash.</summary>
+    public bool MayCrash => OnlyRun is { } run ? RunName.IsCrash(run) : Failures.Any(failure => failure.IsCrash);
+
+    /// <summary>Gets whether the user has named a crash among the failures.</summary>
+    public bool NamesCrash { get; init; }
 
     public int ParallelRuns { get; init; } = 1;
 

@@ -47,11 +47,6 @@ internal sealed record SweptServer(ServerApp App, ServerOptions Options, Command
     private static PlannedRun Parse(string name, RouteNames routes)
     {
         var errors = new List<string>();
-        return PlannedRun.Parse(name, SweepFlags.OnlyName, routes, errors) switch
-        {
-            null => throw new SettingsException(errors),
-            { Failure.IsCrash: true } => throw new SettingsException([SweepFlags.CrashError(SweepFlags.OnlyName)]),
-            var run => run,
-        };
+        return PlannedRun.Parse(name, SweepFlags.OnlyName, routes, errors) ?? throw new SettingsException(errors);
     }
 }

@@ -80,6 +80,58 @@ public sealed class SweptCrashTests
         Assert.Contains("Start it with StartService.", error.Message);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task DeclaredPoint_FindsASecondLaunch(bool sendsToken)
+    {
+        async Task TestAsync(SweepRun run)
+        {
+            using var http = run.Nomad.CreateClient();
+            var (launches, isStored) = (0, false);
+            run.StartService(async stop =>
+            {
+                if (!isStored && !(sendsToken && launches > 0))
+                {
+                    launches++;
+                    await run.Nomad.CrashPointAsync("after the launch", stop);
+                }
+
+                isStored = true;
+                await AddPoolAsync(http, run.Nomad.Clock.Provider, stop);
+            });
+            await run.Nomad.Clock.RunAsync(run.Service);
+            Assert.Equal(1, launches);
+        }
+
+        static void Configure(SweepOptions options) => options.Failures = [SweepFailures.CrashAfter];
+
+        if (sendsToken)
+        {
+            var result = await NomadSweep.RunAsync(TestAsync, Configure);
+            Assert.Equal(["POINT after the launch#1:crash-after", $"{Write}:crash-after"], result.Passed);
+        }
+        else
+        {
+            Assert.Contains("At POINT after the launch#1, 1 run failed:", (await FailAsync(TestAsync, Configure)).Message);
+        }
+    }
+
+    [Fact]
+    public async Task DeclaredPoint_WithoutStartService_DoesNothing()
+    {
+        var result = await NomadSweep.RunAsync(
+            async run =>
+            {
+                using var http = run.Nomad.CreateClient();
+                await run.Nomad.CrashPointAsync("after the launch");
+                await run.Nomad.Clock.RunAsync(AddPoolAsync(http, run.Nomad.Clock.Provider, run.CancellationToken));
+            },
+            o => o.Failures = [SweepFailures.Error, SweepFailures.CrashAfter]);
+
+        Assert.Equal([$"{Write}:error"], result.Passed);
+    }
+
     private static async Task RepairInThreeWaysAsync(HttpClient http, TimeProvider time, CancellationToken stop)
     {
         stop.Register(() => RepairAsync(TimeSpan.Zero).Wait());

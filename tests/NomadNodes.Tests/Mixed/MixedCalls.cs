@@ -93,6 +93,7 @@ internal sealed class MixedCalls(Random random, Func<IReadOnlyList<string>> node
         ("GET /sweep/crash", 1, () => "?timeout=0s"),
         ("POST /sweep/crash", 1, None),
         ("DELETE /sweep/crash", 1, None),
+        ("POST /sweep/point", 1, () => Pick("""{"Name": "after the launch"}""", """{"Name": "#"}""")),
         ("POST /clusters/{name}", 1, None),
         ("DELETE /clusters/{name}", 1, None),
     ];

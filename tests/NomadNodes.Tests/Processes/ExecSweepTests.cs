@@ -123,7 +123,7 @@ public sealed class ExecSweepTests : IDisposable
             (["--sweep", "--failures", "error,lost", "--Clock:Mode", "manual"], Read, "1 run at 1 point: 1 failed"),
             (["--sweep-only", "GET /v1/jobs#1:error"], Read, "0 passed, 1 not reached"),
             (["--sweep-only", "GET /v1/nodes"], Read, "--sweep-only: 'GET /v1/nodes' is not the name of a run."),
-            (["--sweep", "--failures", "crash-after"], Read, "--failures: a crash needs NomadSweep"),
+            (["--sweep", "--failures", "crash-after"], Read, "no run with a crash, which needs a write or a declared point. To test"),
             (["--sweep-only", "GET /v1/nodes#2"], Read, "no request at the point GET /v1/nodes#2. It has reached these points:"),
             (["--sweep", "--parallel", "2", "--Http:Port", "4646"], Read, "--parallel: cannot be used with Http:Port 4646, because"),
             (["--sweep", "--parallel", "0"], Read, "--parallel: '0' is not a whole number between 1 and 64."),

@@ -27,6 +27,22 @@ internal sealed class CrashWatcher(ServerLink link, SweptClocks clocks, SweptSer
         _ => _isRestarted ? CrashPhase.Restarted : CrashPhase.Down,
     };
 
+    /// <summary>Declares a point, if the cluster's sweep has a service that it can crash.</summary>
+    /// <exception cref="OperationCanceledException">The service has crashed here.</exception>
+    public static async Task DeclarePointAsync(ServerLink cluster, string name, CancellationToken cancellationToken)
+    {
+        if (cluster.Sweep is not { HasStartedService: true })
+        {
+            return;
+        }
+
+        var body = LinkJson.NodeOf(new { Name = name });
+        if (await cluster.PostAsync<CrashView>($"{SweptClocks.Path}/point", body, cancellationToken) is { Crash: true })
+        {
+            throw new OperationCanceledException($"The sweep has crashed the service at the point '{name}'.");
+        }
+    }
+
     /// <summary>Runs until the token is cancelled.</summary>
     /// <exception cref="InvalidOperationException">A crash has begun, and there is no service.</exception>
     public async Task RunAsync(CancellationToken stop)

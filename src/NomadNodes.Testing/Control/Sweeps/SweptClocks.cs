@@ -52,6 +52,9 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
     /// <summary>Gets whether the service ran and had a timer when time last passed.</summary>
     public bool HadTimer { get; private set; }
 
+    /// <summary>Gets whether the test has called StartService.</summary>
+    public bool HasStartedService => _work.Values.Contains(true);
+
     private bool IsServiceRunning => _isServiceUnseen || _work.Keys.Any(work => !work.IsCompleted);
 
     public void AddCluster(string name, ServerLink link) => _clusters.Push((name, link));
@@ -146,7 +149,7 @@ internal sealed class SweptClocks(ServerLink server, RunOrder order, bool isReal
         if (goal.Kind is not RunKind.Advance)
         {
             // No task shows the end of a service that the test has not named, or of a host that works with timers.
-            var isUnnamed = goal.Service is null && !_work.Values.Contains(true);
+            var isUnnamed = goal.Service is null && !HasStartedService;
             _isServiceUnseen = goal.Kind is RunKind.Background && (isUnnamed || Hosts.Any(host => host.HasUnseenWork));
         }
     }

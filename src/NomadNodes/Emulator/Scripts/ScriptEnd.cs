@@ -38,6 +38,9 @@ internal sealed record ScriptEnd(int Code, ClusterPicture Cluster)
     /// <summary>Gets the script's checks whose last response was 417, in this start or an earlier one.</summary>
     public IReadOnlyList<UnmetCheck> UnmetChecks { get; init; } = [];
 
+    /// <summary>Gets whether the crash of a sweep has killed the script.</summary>
+    public bool HasCrashed { get; init; }
+
     /// <summary>Gets the real time after which the script was killed, or null if it has ended by itself.</summary>
     public TimeSpan? HungAfter { get; init; }
 }

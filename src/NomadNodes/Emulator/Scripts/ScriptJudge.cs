@@ -229,7 +229,7 @@ internal static class ScriptJudge
 
     private static ScriptVerdict Fail(string finding) => new(ScriptResult.Failed, PrintableText.Escape(finding));
 
-    private static string Exit(ScriptEnd end) => $"exited with {end.Code}";
+    private static string Exit(ScriptEnd end) => end.HasCrashed ? "was killed" : $"exited with {end.Code}";
 
     private static string EarlyExit(ScriptEnd end) =>
         end.Code != 0 ? Exit(end)

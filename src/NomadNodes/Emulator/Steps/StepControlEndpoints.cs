@@ -27,6 +27,7 @@ internal static class StepControlEndpoints
         ClockStepper stepper,
         ClockDriver driver,
         ServerSweep sweep,
+        ClusterPoints points,
         ServiceTimers timers,
         CancellationToken aborted)
     {
@@ -37,6 +38,7 @@ internal static class StepControlEndpoints
         }
 
         sweep.NoteStep();
+        points.CanRestart |= step.CanRestart;
         timers.AllFollowClock = step.AllTimersFollow ?? timers.AllFollowClock;
         withoutSteps.StopFor(step.ParsedTimeout + step.ParsedNextWithin);
         try
@@ -84,7 +86,8 @@ internal static class StepControlEndpoints
             state.NodesAndJobsIndex,
             (long?)clock.Pace.Allowed?.TotalMilliseconds,
             state.Open,
-            state.IsFaultFree);
+            state.IsFaultFree,
+            state.MustCrash);
     }
 }
 
@@ -103,6 +106,7 @@ internal static class StepControlEndpoints
 /// <param name="RealTimeMs">While a failure of a sweep takes real time, how far the clock can advance at once; otherwise null.</param>
 /// <param name="Open">The responses that had not ended before the advance.</param>
 /// <param name="FaultFree">Whether there is neither a fault rule nor a planned failure, so that a read cannot change the cluster.</param>
+/// <param name="Crash">Whether a crash has begun, and waits for the caller that has sent <c>CanRestart</c>.</param>
 internal sealed record StepResponse(
     bool Waiting,
     string Reason,
@@ -117,7 +121,8 @@ internal sealed record StepResponse(
     ulong NodesAndJobsIndex,
     long? RealTimeMs,
     OpenResponses Open,
-    bool FaultFree);
+    bool FaultFree,
+    bool Crash);
 
 /// <summary>Lets a caller that owns the service's connections check that everything has arrived.</summary>
 /// <param name="Count">The number of blocked requests and streams whose clients have not left.</param>

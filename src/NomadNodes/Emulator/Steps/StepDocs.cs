@@ -20,7 +20,7 @@ internal static class StepDocs
             """
             {"Waiting": true, "Reason": "", "Index": 22, "Now": "2026-01-01T00:00:01+00:00", "Next": "2026-01-01T00:00:02+00:00",
              "Requests": 3, "Activity": 5, "Watchers": 1, "Polling": false, "EmptyLines": 0, "NodesAndJobsIndex": 21, "RealTimeMs": null,
-             "Open": {"Count": 1, "StreamBytes": [], "NextEmptyLine": null}, "FaultFree": true}
+             "Open": {"Count": 1, "StreamBytes": [], "NextEmptyLine": null}, "FaultFree": true, "Crash": false}
             """,
             typeof(StepResponse))),
         "Pause: 'short' is not a valid duration. Use 0s to 1h, such as 500ms.") with
@@ -45,13 +45,15 @@ internal static class StepDocs
             has changed nothing. Once anything has slept on the clock, it also gets the pause after each change and each step. It gets no
             pause if it sleeps again after more than 100 sleeps since the last change of a node or a job.
 
-            The body also has two booleans:
+            The body also has three booleans:
 
             * `WaitForThreads` makes the clock [wait for a thread that has woken up](time.md#wait-for-threads), once anything has
               slept on the clock. The default is true. The option does not apply while the failure of a sweep lasts in real time.
             * `AllTimersFollow` states that all timers of your service follow the cluster's clock, including its timeouts. A sweep then does
               not report that real time was not tested, and real time does not count as a pause before a retry. The cluster remembers this
               value until a reset.
+            * `CanRestart` states that you can [crash and restart](sweep-reference.md#crashes) the service of this cluster. Only such a
+              cluster gets the crashes of `exec --sweep`. The cluster remembers this value.
 
             The response has these fields:
 
@@ -68,6 +70,8 @@ internal static class StepDocs
               `NextEmptyLine` is not included in `Next`, because a step does not stop at an empty line.
             * `FaultFree` is true if the cluster has no fault rule, and no sweep has planned a failure. A read that gets its response at
               once then changes neither `Open` nor `Next`.
+            * `Crash` is true if a crash waits for the caller that has sent `CanRestart`. Stop the service, and send
+              `POST /_emulator/sweep/crash`. After 20 s on the clock, send `DELETE /_emulator/sweep/crash`, and start the service again.
             """,
     };
 }

@@ -45,6 +45,9 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     /// <summary>Whether all timers of the service follow the cluster's clock, also its timeouts. It stays set until a reset.</summary>
     public bool? AllTimersFollow { get; set; }
 
+    /// <summary>Whether the caller crashes and restarts the service when a step reports <c>Crash</c>. It stays set.</summary>
+    public bool CanRestart { get; set; }
+
     public TimeSpan ParsedBy => DurationText.Parse(By) ?? TimeSpan.FromDays(1);
 
     public TimeSpan? ParsedAdvanceFirst => DurationText.Parse(AdvanceFirst);

@@ -22,6 +22,7 @@ internal sealed class WaitDetector(
     IHeartbeatClock heartbeats,
     FaultRules faults,
     ServerSweep sweep,
+    ClusterPoints points,
     StateStore store,
     ClockDriver driver) : IStatefulService
 {
@@ -65,7 +66,7 @@ internal sealed class WaitDetector(
             }
 
             var state = Look(begun, ended, step);
-            if (state.Reason is null || _real.GetElapsedTime(start) >= step.ParsedTimeout)
+            if (state.Reason is null || state.MustCrash || _real.GetElapsedTime(start) >= step.ParsedTimeout)
             {
                 return state;
             }
@@ -174,7 +175,9 @@ internal sealed class WaitDetector(
                 }
             }
 
-            var reason = ReasonToStay(verdict, step);
+            // At a declared point, no request of the service keeps the clock.
+            var isCrashDue = points.Crash.IsDue;
+            var reason = ReasonToStay(isCrashDue ? WaitVerdict.RequestInProgress : verdict, step);
             if (reason is null)
             {
                 _pausedInVain += WaitRule.MissesAThread(seen) ? seen.SincePauseBegan : TimeSpan.Zero;
@@ -196,6 +199,7 @@ internal sealed class WaitDetector(
                 IsPolling = countsPolls ? last is not Repetition.None : last is Repetition.Poll,
                 Open = new OpenResponses(waiting.Total - abandoned, streams, driver.Clock.NextInPassing),
                 IsFaultFree = faults.IsEmpty && sweep.Planned is null,
+                MustCrash = isCrashDue && points.CanRestart,
             };
         }
     }
@@ -221,4 +225,7 @@ internal sealed record ServiceState(string? Reason, int Watchers, long EmptyLine
     public required OpenResponses Open { get; init; }
 
     public required bool IsFaultFree { get; init; }
+
+    /// <summary>Gets whether the caller of the step must carry out a crash.</summary>
+    public required bool MustCrash { get; init; }
 }

@@ -28,34 +28,45 @@ internal sealed class ClusterPoints(
     UrlSecrets secrets) : IStatefulService
 {
     private readonly Lock _lock = new();
+    private readonly ServiceCrash _ownCrash = new(sweep.Crashes);
     private volatile ConcurrentDictionary<RequestShape, int> _counts = [];
     private volatile BegunFailure? _begun;
     private PlannedBreak? _break;
 
+    /// <summary>Gets or sets whether the test has said that it can crash and restart the service of this cluster.</summary>
+    public bool CanRestart { get; set; }
+
+    /// <summary>Gets the crash of this cluster's own service, which spares parallel tests, or else that of the whole server.</summary>
+    public ServiceCrash Crash => CanRestart ? _ownCrash : sweep.Crash;
+
+    private bool CanCrash => CanRestart || !sweep.CrashNeedsFixture;
+
     /// <summary>Counts a client's request. Returns the planned failure if it applies to the request, or null.</summary>
     public AppliedFault? Arrive(HttpContext context, ClassifiedRequest request)
     {
-        if (sweep.Crash.IsInProgress)
+        if (Crash.IsInProgress)
         {
             var rule = new FaultRule { Name = "sweep-crash", Drop = true, BeforeDrop = WaitForCancellationAsync };
             return new AppliedFault(rule, TimeSpan.Zero, Task.CompletedTask, clock.Real, count: null);
         }
 
+        Crash.NoteRequest();
         if (RequestShape.Of(context.Request.Method, request) is not { } shape)
         {
             return null;
         }
 
-        if (sweep.Planned is not { } run || run.Point.Shape != shape)
+        if (sweep.Planned is not { } run || run.Point.Shape != shape || (run.Failure.IsCrash && !CanCrash))
         {
-            Count(shape, request);
+            Count(shape, request.IsWrite);
             return null;
         }
 
         // A request right after the point must find the rule.
         lock (_lock)
         {
-            var isPoint = Count(shape, request) == run.Point.Nth || (_begun is { IsPostponed: true } && ReferenceEquals(_begun.Run, run));
+            var isPostponed = _begun is { IsPostponed: true } && ReferenceEquals(_begun.Run, run);
+            var isPoint = Count(shape, request.IsWrite) == run.Point.Nth || isPostponed;
             if (isPoint)
             {
                 course.Prepare(run.Failure);
@@ -78,6 +89,35 @@ internal sealed class ClusterPoints(
             var lasts = run.Failure.Rule.For is not null && ReferenceEquals(_begun?.Run, run);
             return isPoint || lasts ? Apply(_begun!.Rule, context, request) : null;
         }
+    }
+
+    /// <summary>Counts a point that a fake has declared. At the planned one, it returns true when the crash is carried out.</summary>
+    public async Task<bool> ArriveAtDeclaredAsync(RequestShape shape, CancellationToken gone)
+    {
+        if (Crash.IsInProgress)
+        {
+            await WaitForCancellationAsync(gone);
+            return false;
+        }
+
+        if (!sweep.HasBegun || !CanCrash)
+        {
+            return false;
+        }
+
+        Crash.NoteRequest();
+        var point = new SweepPoint(shape, Count(shape, isWrite: true));
+        if (sweep.Planned is not { } run || run.Point != point)
+        {
+            return false;
+        }
+
+        var (failure, place) = (run.Failure with { Effect = "the service crashed" }, $"the point '{shape.Route}'");
+        course.Prepare(failure);
+        disturbances.Note($"{failure.Effect} at {place}", isOfSweep: true);
+        course.NoteInjection(failure, place);
+        await CrashAsync(gone);
+        return true;
     }
 
     /// <summary>Leaves the failure to the next request of its shape, because a rule of the test refuses this one.</summary>
@@ -120,7 +160,7 @@ internal sealed class ClusterPoints(
         rule.Match(request, new ArrivedRequest(0, context.Request.Method, request.Target, [], "") { Route = request.Route }, body: null);
 
     /// <summary>Returns the number of the request, or 0 if it is beyond the deepest point.</summary>
-    private int Count(RequestShape shape, ClassifiedRequest request)
+    private int Count(RequestShape shape, bool isWrite)
     {
         // Nearly all requests of a busy server end here, without a write.
         if (_counts.GetValueOrDefault(shape) >= RunName.MaxDepth)
@@ -129,7 +169,7 @@ internal sealed class ClusterPoints(
         }
 
         var nth = _counts.AddOrUpdate(shape, 1, static (_, count) => count + 1);
-        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, RunName.MaxDepth)), request.IsWrite, clock.Mode, timers.AllFollowClock);
+        sweep.NotePoint(new SweepPoint(shape, Math.Min(nth, RunName.MaxDepth)), isWrite, clock.Mode, timers.AllFollowClock, CanCrash);
         return nth;
     }
 
@@ -195,7 +235,7 @@ internal sealed class ClusterPoints(
 
     private Task CrashAsync(CancellationToken gone)
     {
-        sweep.Crash.Begin(cluster.Value);
+        Crash.Begin(cluster.Value);
         return WaitForCancellationAsync(gone);
     }
 
@@ -203,7 +243,7 @@ internal sealed class ClusterPoints(
     private async Task WaitForCancellationAsync(CancellationToken gone)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(gone, lifetime.Stopping);
-        await sweep.Crash.Cancelled.WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Crash.Cancelled.WaitAsync(either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private sealed record BegunFailure(PlannedRun Run, ActiveFault Rule, bool IsPostponed = false);

@@ -10,16 +10,25 @@ namespace NomadNodes.Emulator.Sweeps;
 /// </summary>
 internal sealed class ServerSweep
 {
+    /// <summary>The most names that the declared points of a run can have.</summary>
+    public const int MaxDeclaredNames = 100;
+
     private const int MaxInjections = 100;
 
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<RequestShape, SeenShape> _shapes = [];
     private readonly HashSet<ClockMode> _clocks = [];
+    private readonly HashSet<SweepPoint> _pointsThatCanCrash = [];
     private readonly List<SweepInjection> _injections = [];
     private volatile PlannedRun? _planned;
     private SweepPoint? _plannedPoint;
     private long _steps;
     private bool _mayHaveRealTimers;
+
+    public ServerSweep() => Crash = new ServiceCrash(Crashes);
+
+    /// <summary>Gets whether a run has begun, with or without a failure.</summary>
+    public bool HasBegun { get; private set; }
 
     /// <summary>Gets the planned failure, or null.</summary>
     public PlannedRun? Planned => _planned;
@@ -29,6 +38,9 @@ internal sealed class ServerSweep
 
     /// <summary>Gets or sets whether the default points have the first read of each shape after the first write: a wait loop.</summary>
     public bool ListsReadsAfterWrite { get; set; }
+
+    /// <summary>Gets or sets whether a cluster gets a crash only after a step with <c>CanRestart</c>.</summary>
+    public bool CrashNeedsFixture { get; set; }
 
     /// <summary>Gets or sets what keeps the results of a script's checks, or null if they are not needed.</summary>
     public SentChecks? Checks { get; set; }
@@ -40,12 +52,29 @@ internal sealed class ServerSweep
         {
             lock (_lock)
             {
-                return _shapes.Count > 0;
+                return _shapes.Keys.Any(shape => !shape.IsDeclared);
             }
         }
     }
 
-    public ServiceCrash Crash { get; } = new();
+    /// <summary>Gets whether the planned point was reached, but only in clusters whose service cannot be started again.</summary>
+    public bool LacksRestartableService
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _plannedPoint is { } point
+                    && _shapes.GetValueOrDefault(point.Shape)?.Count >= point.Nth
+                    && !_pointsThatCanCrash.Contains(point);
+            }
+        }
+    }
+
+    /// <summary>Gets the crash of the service that uses the whole server.</summary>
+    public ServiceCrash Crash { get; }
+
+    public CrashTally Crashes { get; } = new();
 
     public FailedClusters FailedClusters { get; } = new();
 
@@ -55,18 +84,21 @@ internal sealed class ServerSweep
     {
         lock (_lock)
         {
+            HasBegun = true;
             IsRealTime = isRealTime;
             _planned = run;
             _plannedPoint = run?.Point;
             FailedClusters.Clear();
             _shapes.Clear();
             _clocks.Clear();
+            _pointsThatCanCrash.Clear();
             _injections.Clear();
             _steps = 0;
             _mayHaveRealTimers = false;
         }
 
         Crash.End();
+        Crashes.Clear();
     }
 
     /// <summary>Lets no further request get the failure, and keeps what was seen.</summary>
@@ -76,17 +108,29 @@ internal sealed class ServerSweep
         _planned = null;
     }
 
-    public void NotePoint(SweepPoint point, bool isWrite, ClockMode clock, bool allTimersFollowClock)
+    public bool HasRoomFor(RequestShape declared)
+    {
+        lock (_lock)
+        {
+            return _shapes.ContainsKey(declared) || _shapes.Keys.Count(shape => shape.IsDeclared) < MaxDeclaredNames;
+        }
+    }
+
+    public void NotePoint(SweepPoint point, bool isWrite, ClockMode clock, bool allTimersFollowClock, bool canCrash)
     {
         lock (_lock)
         {
             var known = _shapes.GetValueOrDefault(point.Shape);
-            var followsWrite = ListsReadsAfterWrite && !isWrite && _shapes.Values.Any(shape => shape.IsWrite);
+            var followsWrite = ListsReadsAfterWrite && !isWrite && _shapes.Any(seen => seen.Value.IsWrite && !seen.Key.IsDeclared);
             var afterWrite = known?.FirstAfterWrite ?? (followsWrite ? point.Nth : null);
             var rounds = (known?.Rounds ?? 0) + (point.Nth == 1 ? 1 : 0);
             _shapes[point.Shape] = new SeenShape(Math.Max(known?.Count ?? 0, point.Nth), rounds, isWrite, afterWrite);
             _clocks.Add(clock);
             _mayHaveRealTimers |= !allTimersFollowClock;
+            if (canCrash)
+            {
+                _pointsThatCanCrash.Add(point);
+            }
         }
     }
 
@@ -137,6 +181,7 @@ internal sealed class ServerSweep
                 let point = new SweepPoint(seen.Key, nth)
                 where point == _plannedPoint || (depth is null ? seen.Value.IsDefault(nth) : nth <= depth)
                 let possible = failures.Where(failure => failure.AppliesTo(seen.Key, seen.Value.IsWrite))
+                    .Where(failure => !failure.IsCrash || _pointsThatCanCrash.Contains(point))
                 select new PointView(point.ToString(), [.. possible.Select(failure => new PlannedRun(point, failure).ToString())]);
             return new SweepView(
                 [.. points],

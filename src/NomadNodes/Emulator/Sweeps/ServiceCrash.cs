@@ -4,12 +4,16 @@ namespace NomadNodes.Emulator.Sweeps;
 /// The crash of the service under test, which the server begins and the test carries out. The requests of the service are held until the
 /// test has cancelled it, and then dropped until it has ended. This type is thread-safe.
 /// </summary>
-internal sealed class ServiceCrash
+internal sealed class ServiceCrash(CrashTally tally)
 {
     private readonly Lock _lock = new();
     private volatile Phases _phases = new();
+    private volatile bool _awaitsRequest;
 
     public bool IsInProgress => Begun.IsCompleted;
+
+    /// <summary>Gets whether a crash has begun, and the test has not carried it out yet.</summary>
+    public bool IsDue => !Cancelled.IsCompleted;
 
     /// <summary>Gets a task that completes at the point of the crash, with the name of its cluster.</summary>
     public Task<string> Begun => _phases.Begun.Task;
@@ -21,7 +25,10 @@ internal sealed class ServiceCrash
     {
         lock (_lock)
         {
-            _phases.Begun.TrySetResult(cluster);
+            if (_phases.Begun.TrySetResult(cluster))
+            {
+                tally.Note(CrashStage.Begun);
+            }
         }
     }
 
@@ -30,9 +37,9 @@ internal sealed class ServiceCrash
     {
         lock (_lock)
         {
-            if (IsInProgress)
+            if (IsInProgress && _phases.Cancelled.TrySetResult())
             {
-                _phases.Cancelled.TrySetResult();
+                tally.Note(CrashStage.CarriedOut);
             }
 
             return IsInProgress;
@@ -45,8 +52,19 @@ internal sealed class ServiceCrash
         {
             if (TryCancel())
             {
+                tally.Note(CrashStage.Restarted);
+                _awaitsRequest = true;
                 _phases = new Phases();
             }
+        }
+    }
+
+    /// <summary>Notes a request outside a crash.</summary>
+    public void NoteRequest()
+    {
+        if (_awaitsRequest && Interlocked.Exchange(ref _awaitsRequest, false))
+        {
+            tally.Note(CrashStage.HeardFrom);
         }
     }
 

@@ -7,6 +7,7 @@ using NomadNodes.Emulator.Explanations;
 using NomadNodes.Emulator.Warnings;
 using NomadNodes.Http;
 using NomadNodes.Model;
+using NomadNodes.Settings;
 using NomadNodes.State;
 
 namespace NomadNodes.Emulator.Sweeps;
@@ -25,6 +26,7 @@ internal static class SweepControlEndpoints
         sweep.MapGet("/crash", WaitForCrashAsync).SelectsByQuery().Describe(() => SweepDocs.WaitForCrash);
         sweep.MapPost("/crash", DropRequestsAsync).Describe(() => SweepDocs.DropRequests);
         sweep.MapDelete("/crash", EndCrash).Describe(() => SweepDocs.EndCrash);
+        sweep.MapPost("/point", DeclarePointAsync).Describe(() => SweepDocs.DeclarePoint);
     }
 
     private static ControlResult<SweepView> Show(HttpRequest request, ServerSweep sweep, RunStory story, WarningLists mistakes)
@@ -49,7 +51,7 @@ internal static class SweepControlEndpoints
     }
 
     private static async Task<ControlResult<CrashView>> WaitForCrashAsync(
-        HttpRequest request, ServerSweep sweep, ClusterLifetime lifetime, CancellationToken aborted)
+        HttpRequest request, ClusterPoints points, ClusterLifetime lifetime, CancellationToken aborted)
     {
         var query = new ControlQuery(request.Query, []);
         var timeout = query.Duration("timeout", LongestWait) ?? DefaultWait;
@@ -58,17 +60,17 @@ internal static class SweepControlEndpoints
             return new ControlError(query.Errors);
         }
 
-        var crash = sweep.Crash.Begun;
+        var crash = points.Crash.Begun;
         using var either = CancellationTokenSource.CreateLinkedTokenSource(aborted, lifetime.Stopping);
         await ((Task)crash).WaitAsync(timeout, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return crash.IsCompleted ? new CrashView(Crash: true, await crash) : CrashView.None;
     }
 
     private static async Task<ControlResult<CrashView>> DropRequestsAsync(
-        ControlBody<NoRequest> _, ServerSweep sweep, OpenWatches watches)
+        ControlBody<NoRequest> _, ClusterPoints points, OpenWatches watches)
     {
-        var crash = sweep.Crash.Begun;
-        if (!crash.IsCompleted || !sweep.Crash.TryCancel())
+        var crash = points.Crash.Begun;
+        if (!crash.IsCompleted || !points.Crash.TryCancel())
         {
             return CrashView.None;
         }
@@ -77,10 +79,23 @@ internal static class SweepControlEndpoints
         return new CrashView(Crash: true, await crash);
     }
 
-    private static ControlResult<CrashView> EndCrash(ServerSweep sweep)
+    private static ControlResult<CrashView> EndCrash(ClusterPoints points)
     {
-        sweep.Crash.End();
+        points.Crash.End();
         return CrashView.None;
+    }
+
+    private static async Task<ControlResult<CrashView>> DeclarePointAsync(
+        ControlBody<PointRequest> body, ServerSweep sweep, ClusterPoints points, ClusterName cluster, CancellationToken aborted)
+    {
+        var shape = new RequestShape(RequestShape.Declared, body.Value.Name);
+        if (!sweep.HasRoomFor(shape))
+        {
+            return new ControlError(
+                [$"Name: the points of a run can have {ServerSweep.MaxDeclaredNames} names. Leave IDs and counts out of a name."]);
+        }
+
+        return await points.ArriveAtDeclaredAsync(shape, aborted) ? new CrashView(Crash: true, cluster.Value) : CrashView.None;
     }
 }
 

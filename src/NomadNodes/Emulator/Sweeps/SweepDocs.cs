@@ -41,6 +41,7 @@ internal static class SweepDocs
             * The route is the `Route` in the journal. The method is `GET`, `WATCH`, `WRITE` or `DELETE`. Searches, plans and validations
               count as reads.
             * Hidden requests and requests for unknown paths are not points.
+            * A [declared point](sweep-reference.md#declare-a-point) has a name such as `POINT after the launch#1`.
             * Each cluster counts requests from its last reset. The list has the points of all clusters, including those from before a
               reset.
             * If a request has reached the point of the planned failure, the list has that point regardless of `depth`.
@@ -91,4 +92,14 @@ internal static class SweepDocs
 
     public static readonly EndpointDoc EndCrash = ControlDocs.Call(
         "Finish a crash", "The server responds to requests again.", null, Crash);
+
+    public static readonly EndpointDoc DeclarePoint = ControlDocs.Call(
+        "Declare a point at which a sweep crashes your service",
+        "A fake calls this [after its effect](sweep-reference.md#declare-a-point). In the sweep run that crashes your service here, the "
+            + "call returns only after the crash, and `Crash` is true. Outside a sweep, the call has no effect.",
+        new BodyDoc(
+            "Name says what has just happened. It has up to 100 characters, and no #. A sweep run can have 100 names.",
+            new Example("""{"Name": "after the launch"}""", typeof(PointRequest))),
+        Crash,
+        "Name: must have 1 to 100 characters, without # and control characters, as in 'after the launch'.");
 }

@@ -10,6 +10,8 @@ namespace NomadNodes.Emulator.Sweeps;
 /// <param name="Rule">The rule, which begins at the point.</param>
 internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duration, FaultRule Rule)
 {
+    public const string CrashAfter = "crash-after";
+
     private const string DefaultName = "default";
 
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
@@ -32,7 +34,7 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
             Minute,
             new() { Condition = new() { Lagging = true, For = "1m" } }),
         new("crash-before", "the service crashed before the write took effect", RunName.Downtime, new() { Drop = true }),
-        new("crash-after", "the write took effect, and the service crashed", RunName.Downtime, new() { AfterWrite = true, Drop = true }),
+        new(CrashAfter, "the write took effect, and the service crashed", RunName.Downtime, new() { AfterWrite = true, Drop = true }),
         new("cut", "the stream closed in the middle of its second line of new events", TimeSpan.Zero, new() { Break = StreamBreak.Cut }),
         new("closed", "the stream ended after its first line of new events", TimeSpan.Zero, new() { Break = StreamBreak.Closed }),
         new(
@@ -54,9 +56,6 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
 
     private bool NeedsWrite => IsCrash || Rule.AfterWrite;
 
-    // A right test can be too short for a broken stream, and only the .NET fixture can carry out a crash.
-    private static IEnumerable<SweepFailure> Default => All.Where(failure => !failure.IsCrash && !failure.BreaksStream);
-
     /// <summary>Finds a failure by its name. Returns null after an error.</summary>
     /// <param name="place">The member, parameter or option with the name.</param>
     /// <param name="otherNames">Further names that the place accepts, for the error.</param>
@@ -72,7 +71,7 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
     }
 
     /// <summary>Reads names with commas between them. Null and the word <c>default</c> stand for the usual failures.</summary>
-    public static List<SweepFailure> ParseList(string? names, string place, List<string> errors)
+    public static List<SweepFailure> ParseList(string? names, string place, List<string> errors, bool defaultHasCrashes = false)
     {
         return [.. (names ?? DefaultName).Split(',', StringSplitOptions.TrimEntries).SelectMany(Select).Distinct()];
 
@@ -80,12 +79,16 @@ internal sealed record SweepFailure(string Name, string Effect, TimeSpan Duratio
         {
             if (name == DefaultName)
             {
-                return Default;
+                // A right test can be too short for a broken stream.
+                return All.Where(failure => !failure.BreaksStream && (defaultHasCrashes || !failure.IsCrash));
             }
 
             return Parse(name, place, errors, DefaultName) is { } failure ? [failure] : [];
         }
     }
 
-    public bool AppliesTo(RequestShape shape, bool isWrite) => BreaksStream ? shape.IsEventStream : isWrite || !NeedsWrite;
+    public bool AppliesTo(RequestShape shape, bool isWrite) =>
+        shape.IsDeclared ? Name == CrashAfter
+        : BreaksStream ? shape.IsEventStream
+        : isWrite || !NeedsWrite;
 }

@@ -8,9 +8,14 @@ using NomadNodes.Http;
 namespace NomadNodes.Emulator.Sweeps;
 
 /// <summary>What the requests have in common that a sweep counts together.</summary>
-/// <param name="Kind">GET, WATCH, WRITE or DELETE.</param>
+/// <param name="Kind">GET, WATCH, WRITE or DELETE, or POINT for a point that a fake declares.</param>
+/// <param name="Route">The route, or the name of the declared point.</param>
 internal readonly record struct RequestShape(string Kind, string Route)
 {
+    public const string Declared = "POINT";
+
+    public bool IsDeclared => Kind == Declared;
+
     public bool IsEventStream => ToString() == RunName.EventStream;
 
     /// <summary>Returns null for a request that is no point, because the API does not have its path or its method.</summary>
@@ -53,7 +58,7 @@ internal sealed partial record PlannedRun(SweepPoint Point, SweepFailure Failure
         }
 
         var shape = new RequestShape(match.Groups["kind"].Value, match.Groups["route"].Value);
-        if (routes.ErrorFor(place, shape.Route) is { } unknown)
+        if (!shape.IsDeclared && routes.ErrorFor(place, shape.Route) is { } unknown)
         {
             errors.Add(unknown);
             return null;
@@ -66,11 +71,18 @@ internal sealed partial record PlannedRun(SweepPoint Point, SweepFailure Failure
             return null;
         }
 
+        if (failure is not null && shape.IsDeclared && !failure.AppliesTo(shape, isWrite: true))
+        {
+            errors.Add($"{place}: a declared point gets only {SweepFailure.CrashAfter}.");
+            return null;
+        }
+
         return failure is null ? null : new PlannedRun(new SweepPoint(shape, nth), failure);
     }
 
     public override string ToString() => $"{Point}:{Failure.Name}";
 
-    [GeneratedRegex(@"\A(?<kind>GET|WATCH|WRITE|DELETE) (?<route>[^ #]+)#(?<nth>[0-9]{1,6}):(?<failure>.+)\z")]
+    [GeneratedRegex(
+        @"\A(?:(?<kind>GET|WATCH|WRITE|DELETE) (?<route>[^ #]+)|(?<kind>POINT) (?<route>[^#]+))#(?<nth>[0-9]{1,6}):(?<failure>.+)\z")]
     private static partial Regex Name();
 }

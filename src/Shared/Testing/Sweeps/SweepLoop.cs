@@ -214,6 +214,12 @@ internal sealed class SweepLoop(SweepSetup setup, Func<RunOrder, CancellationTok
         }
 
         var runs = PointsOf(clean).SelectMany(point => point.Runs).ToList();
+        if (setup.NeedsCrash && !runs.Exists(RunName.IsCrash))
+        {
+            const string NoCrash = "The sweep has no run with a crash, which needs a write or a declared point.";
+            return setup.HowToCrash is { } advice ? $"{NoCrash} To test a crash, {advice}." : NoCrash;
+        }
+
         if (runs.Count == 0)
         {
             return "The sweep has no run, because none of its failures applies to a point. A lost response needs a write, "

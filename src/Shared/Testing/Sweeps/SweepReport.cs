@@ -13,8 +13,9 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
     private readonly Lock _lock = new();
     private readonly Dictionary<string, JudgedRun> _results = [];
 
-    /// <summary>Gets the names of all runs, in their order.</summary>
-    public IReadOnlyList<string> Runs { get; } = [.. points.SelectMany(point => point.Runs)];
+    /// <summary>Gets the names of all runs, in their order. A killed script can leave a lock file, so its crashes come last.</summary>
+    public IReadOnlyList<string> Runs { get; } =
+        [.. points.SelectMany(point => point.Runs).OrderBy(run => setup.ComparesWithCleanRun && RunName.IsCrash(run))];
 
     /// <summary>Gets what the server has seen of the clean run, or null if the sweep has only one run.</summary>
     public SweepView? Clean { get; init; }
@@ -161,6 +162,12 @@ internal sealed class SweepReport(IReadOnlyList<PointView> points, SweepSetup se
         if (With(RunResult.Passed).FindAll(run => run.Outcome.HasLaterTimer) is [_, ..] late)
         {
             yield return LaterTimers(late);
+        }
+
+        var hasWrite = Runs.Any(run => RunName.FailureOf(run) is "lost");
+        if (hasWrite && setup is { Only: null, HowToCrash: { } advice } && !Runs.Any(RunName.IsCrash))
+        {
+            yield return $"A crash was not tested. To test it, {advice}.";
         }
 
         var hasStream = points.Any(point => point.Name.StartsWith($"{RunName.EventStream}#", StringComparison.Ordinal));

@@ -22,6 +22,12 @@ internal sealed record SweepSetup(SweepTerms Terms)
     /// <summary>Gets whether runs are judged against the clean run, so that <see cref="OnlyRun"/> needs it, too.</summary>
     public bool ComparesWithCleanRun { get; init; }
 
+    /// <summary>Gets whether the user has named a crash, so that a sweep without one must not pass.</summary>
+    public bool NeedsCrash { get; init; }
+
+    /// <summary>Gets how the user can get the crashes that a sweep lacks, as the end of a sentence, or null.</summary>
+    public string? HowToCrash { get; init; }
+
     public int ParallelRuns { get; init; } = 1;
 
     /// <summary>Gets what receives a line after each run.</summary>
