@@ -52,6 +52,12 @@ run_tests() {
     fi
 }
 
+# run_crashes OPTION...: runs the tests of crashes, under exec with these options.
+run_crashes() {
+    local launcher=("${under_exec[@]}" "$@" --sweep-only 'WRITE /v1/node/pools#1:crash-after' --)
+    run_tests fixtures/python "${parallel[@]}" tests/swept
+}
+
 install_tools "plugin-check-$python" "python=$python" "${packages[@]}"
 echo "plugin: $(python --version), $(python -m pytest --version 2>&1)"
 if [ $# -gt 0 ]; then
@@ -64,8 +70,10 @@ if $has_projects; then
     run_tests fixtures/python/tests/ordinary >"$scratch/projects" 2>&1 &
 fi
 run_tests fixtures/python "${parallel[@]}"
+run_crashes
 launcher=("${under_exec[@]}" --Http:Tls:Directory "$scratch/certificates" --)
 run_tests fixtures/python "${parallel[@]}" tests/test_watches.py tests/test_async_watches.py
+run_crashes --Http:Tls:Directory "$scratch/certificates"
 if $has_projects; then
     wait $! || server_log=$scratch/projects fail "the ordinary projects fail"
     cat "$scratch/projects"
