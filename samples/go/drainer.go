@@ -42,14 +42,11 @@ func (d *Drainer) RetireClass(ctx context.Context, class string) error {
 		watchError = d.watch(ctx, class, found)
 	}()
 
-	isFirst := true
 	for id := range found {
-		if !isFirst {
-			if err := d.Sleep(ctx, d.Cooldown); err != nil {
-				return err
-			}
+		// The first node waits, too, because an earlier start can have crashed during its cooldown.
+		if err := d.Sleep(ctx, d.Cooldown); err != nil {
+			return err
 		}
-		isFirst = false
 		if err := d.retire(ctx, id); err != nil {
 			return err
 		}

@@ -51,6 +51,11 @@ func TestThreeNodesTakeTwoCooldowns(t *testing.T) {
 
 	nomad.Run(retireOld(newDrainer(nomad)))
 
+	checkThreeRetirements(t, nomad)
+}
+
+func checkThreeRetirements(t *testing.T, nomad *nomadtest.Cluster) {
+	t.Helper()
 	starts := drainStarts(nomad)
 	if len(starts) != 3 || starts[1].Sub(starts[0]) < 5*time.Minute || starts[2].Sub(starts[1]) < 5*time.Minute {
 		t.Errorf("drains began at %v, want three with five minutes between them", starts)

@@ -37,9 +37,9 @@ def retire_with_cooldown(
 ) -> None:
     found: queue.Queue[Any] = queue.Queue()
     threading.Thread(target=watch, args=(nomad, node_class, found), daemon=True).start()
-    for number, node in enumerate(iter(found.get, None)):
+    for node in iter(found.get, None):
         if isinstance(node, Exception):
             raise node
-        if number > 0:
-            sleep(seconds)
+        # The first node waits, too, because an earlier start can have crashed during its cooldown.
+        sleep(seconds)
         retire(nomad, node, end_machine)

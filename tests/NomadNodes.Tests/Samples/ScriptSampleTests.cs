@@ -10,7 +10,7 @@ public sealed class ScriptSampleTests
 
     [ToolsFact("pytest")]
     [Trait("Level", "Landing")]
-    public Task Python_Passes() => PassesAsync("python", "16 passed", "-p", "no:cacheprovider");
+    public Task Python_Passes() => PassesAsync("python", "18 passed", "-p", "no:cacheprovider");
 
     [ToolsFact("go")]
     [Trait("Level", "Landing")]
