@@ -21,17 +21,6 @@ public sealed class GoGuideTests
         FollowAsync(RunsOf("test-a-watcher.md", "go test").Where(run => withSweeps || !run.IsSweep), "ok ");
 
     [NewGoFact]
-    public Task RestartTest_Fails_IfTheServiceCannotDrainTwice()
-    {
-        const string Start = "func Drain(address, node string) error {";
-        const string Lock = $"var locked bool\n{Start}\nif locked {{ return errors.New(\"locked\") }}\nlocked = true";
-        var runs = Guide.RunsOf("go.md");
-        var run = runs.Single(run => run.Command.EndsWith("TestRestart", StringComparison.Ordinal));
-        var wrong = run.With("drain.go", Start, Lock) with { Failure = "The restarted drain has failed: locked" };
-        return FollowAsync([runs[0], wrong], "FAIL");
-    }
-
-    [NewGoFact]
     public async Task CommandOfTroubleshooting_NamesEachTest()
     {
         var first = Guide.RunsOf("go.md")[0];

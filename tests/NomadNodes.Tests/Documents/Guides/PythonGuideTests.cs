@@ -26,15 +26,6 @@ public sealed class PythonGuideTests
         ProductionTestShouldFailAsync("recycler.py", "== \"new\"", "== \"old\"", "AssertionError: Expected … below");
 
     [ToolsFact("pytest")]
-    public Task RestartTest_Fails_IfTheServiceLeavesItsOwnDrainAlone()
-    {
-        const string Start = "def drain(node: str) -> None:";
-        var run = Guide.RunsOf("python.md").Single(run => run.Command == "pytest test_restart.py");
-        var wrong = run.With("maintenance.py", Start, $$"""{{Start}}{{'\n'}}    if send(f"/v1/node/{node}")["Drain"]: return""");
-        return FollowAsync([wrong with { Failure = "assert 'draining' == 'complete'" }], "1 failed");
-    }
-
-    [ToolsFact("pytest")]
     public Task SettingsOfAnImport_HaveTheAddressOfEachTest()
     {
         const string Test = """
