@@ -11,7 +11,8 @@ internal static class UntestedCrash
     public const string SilentScript = "The second start of the script has sent no request, so the crash was not tested. "
         + "If a lock or a marker of the killed start keeps it from its work, let the script recognize a stale one, as flock does.";
 
-    private const string NoService = $"No service that the sweep can restart has reached the point. To test a crash, {HowToStart}.";
+    private const string NoService =
+        $"The point was reached only in a cluster without a service that the sweep can restart. To test a crash, {HowToStart}.";
 
     private const string OtherSender = "Nothing has crashed, because the write did not come from the restartable service, or no time "
         + "passed after it. Send the test's own writes with the fixture's call, and let one function start all parts of the service. "

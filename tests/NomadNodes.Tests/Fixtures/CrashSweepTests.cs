@@ -75,6 +75,7 @@ public sealed class CrashSweepTests : IDisposable
     [ToolsTheory("pytest")]
     [InlineData("watchdog", "1 failed", "A threading.Timer has outlived the crash")]
     [InlineData("transaction", "1 failed", "keeps its open transaction", Traits = ["Level", "Release"])]
+    [InlineData("test_lock", "1 not tested", "has sent no request after its restart")]
     [InlineData("ends_early", "1 not tested", "The test ended before the crashed service was started again")]
     [InlineData("without_a_restartable", "1 not tested", "To test a crash, start the service with nomad.start(…, restartable=True)")]
     [InlineData("another_service", "1 not tested", "the write did not come from the restartable service")]
@@ -84,13 +85,16 @@ public sealed class CrashSweepTests : IDisposable
     [ToolsTheory("node")]
     [InlineData("limit: a fake", "1 failed", "has dropped a timer of 120000 ms")]
     [InlineData("limit: a port", "1 failed", "has kept the port of its server", Traits = ["Level", "Release"])]
+    [InlineData("limit: a waiter", "1 failed", "The crashed service has woken", Traits = ["Level", "Release"])]
     [InlineData("limit: a flag", "1 not tested", "has sent no request after its restart")]
     public Task JavaScriptCrash_ThatMeetsALimit_NamesIt(string test, string result, string cause) =>
         ShouldNameAsync(NodeTests(test), result, cause);
 
-    [NewGoFact]
-    public async Task GoCrash_AtAWriteOfTheTest_IsNotTested() => await ShouldNameAsync(
-        [await BuildGoAsync(Crashes), "-test.run", "TestWriteOfTheTest"], "1 not tested", "give the service the address that");
+    [NewGoTheory]
+    [InlineData("TestWriteOfTheTest", "give the service the address that")]
+    [InlineData("TestSilentRestart", "has sent no request after its restart")]
+    public async Task GoCrash_ThatTestsNothing_NamesTheCause(string test, string cause) =>
+        await ShouldNameAsync([await BuildGoAsync(Crashes), "-test.run", test], "1 not tested", cause);
 
     [ToolsTheory("pytest")]
     [Trait("Level", "Release")]

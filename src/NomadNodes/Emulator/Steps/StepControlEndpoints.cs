@@ -39,6 +39,11 @@ internal static class StepControlEndpoints
 
         sweep.NoteStep();
         points.CanRestart |= step.CanRestart;
+        if (step.RestartHasSent)
+        {
+            points.Crash.NoteRequest();
+        }
+
         timers.AllFollowClock = step.AllTimersFollow ?? timers.AllFollowClock;
         withoutSteps.StopFor(step.ParsedTimeout + step.ParsedNextWithin);
         try

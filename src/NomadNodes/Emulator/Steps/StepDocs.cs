@@ -45,7 +45,7 @@ internal static class StepDocs
             has changed nothing. Once anything has slept on the clock, it also gets the pause after each change and each step. It gets no
             pause if it sleeps again after more than 100 sleeps since the last change of a node or a job.
 
-            The body also has three booleans:
+            The body also has four booleans:
 
             * `WaitForThreads` makes the clock [wait for a thread that has woken up](time.md#wait-for-threads), once anything has
               slept on the clock. The default is true. The option does not apply while the failure of a sweep lasts in real time.
@@ -54,6 +54,7 @@ internal static class StepDocs
               value until a reset.
             * `CanRestart` states that you can [crash and restart](sweep-reference.md#crashes) the service of this cluster. Only such a
               cluster gets the crashes of `exec --sweep`. The cluster remembers this value.
+            * `RestartHasSent` states that the restarted service has sent a request. Only then does its crash count as tested.
 
             The response has these fields:
 

@@ -48,6 +48,9 @@ internal sealed class StepRequest : IControlRequest<StepRequest>
     /// <summary>Whether the caller crashes and restarts the service when a step reports <c>Crash</c>. It stays set.</summary>
     public bool CanRestart { get; set; }
 
+    /// <summary>Whether the service has sent a request since that restart, so that its crash counts as tested.</summary>
+    public bool RestartHasSent { get; set; }
+
     public TimeSpan ParsedBy => DurationText.Parse(By) ?? TimeSpan.FromDays(1);
 
     public TimeSpan? ParsedAdvanceFirst => DurationText.Parse(AdvanceFirst);

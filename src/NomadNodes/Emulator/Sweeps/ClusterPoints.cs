@@ -50,7 +50,8 @@ internal sealed class ClusterPoints(
             return new AppliedFault(rule, TimeSpan.Zero, Task.CompletedTask, clock.Real, count: null);
         }
 
-        Crash.NoteRequest();
+        // A fixture itself reports the request of its restart, because only it can tell that from the test's own.
+        sweep.Crash.NoteRequest();
         if (RequestShape.Of(context.Request.Method, request) is not { } shape)
         {
             return null;
@@ -105,7 +106,6 @@ internal sealed class ClusterPoints(
             return false;
         }
 
-        Crash.NoteRequest();
         var point = new SweepPoint(shape, Count(shape, isWrite: true));
         if (sweep.Planned is not { } run || run.Point != point)
         {

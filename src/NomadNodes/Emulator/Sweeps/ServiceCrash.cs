@@ -59,7 +59,7 @@ internal sealed class ServiceCrash(CrashTally tally)
         }
     }
 
-    /// <summary>Notes a request outside a crash.</summary>
+    /// <summary>Notes a request of the service outside a crash.</summary>
     public void NoteRequest()
     {
         if (_awaitsRequest && Interlocked.Exchange(ref _awaitsRequest, false))
