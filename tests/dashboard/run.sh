@@ -8,7 +8,7 @@ PROGRAM=$(realpath "$1")
 shift
 cd "$(dirname "$0")/../.."
 source build/common.sh
-build/tools.sh node chromium
+build/tools.sh node chromium openssl
 cd tests/dashboard
 npm ci --no-audit --no-fund --loglevel=error
 CHROMIUM=$(command -v chromium-headless-shell || command -v chromium)

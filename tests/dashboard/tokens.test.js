@@ -63,6 +63,24 @@ test("after Cancel, the same node asks again", at(`fleet?as=list&${signedIn}`, a
   await details(page).getByText("Datacenter", { exact: true }).waitFor();
 }));
 
+test("after Cancel, the node has a button for the token", at(`fleet?node=${nodeId}&${signedIn}`, async page => {
+  await cancel(page);
+  await click(details(page), "Enter a token…");
+  await enter(page, aclToken);
+
+  await details(page).getByText("Datacenter", { exact: true }).waitFor();
+}));
+
+test("a new token takes the denial out of an open form", at(`jobs?${signedIn}`, async page => {
+  await click(page, "Register a job…");
+  await click(page, "Register");
+  await page.getByRole("alert").getByText("Permission denied").waitFor();
+
+  await enter(page, aclToken);
+
+  await page.getByText("Permission denied").first().waitFor({ state: "detached" });
+}));
+
 test("after Cancel, the next action asks again, and its token loads each denied view", at(`jobs?${signedIn}`, async page => {
   await click(page, "webapp");
   await cancel(page);
@@ -102,10 +120,11 @@ test("a denied change keeps its form, and the user repeats it", at(`pools?${sign
   await page.getByRole("button", { name: /^Create/ }).click();
   await form.getByLabel("Name", { exact: true }).fill("repeated");
   await click(form, "Create");
-  await enter(page, aclToken);
   await form.getByText("Permission denied").waitFor();
+  await enter(page, aclToken);
 
-  await click(form, "Create");
+  await form.getByText("Permission denied").waitFor({ state: "detached" });
+  await page.keyboard.press("Enter");
 
   await form.waitFor({ state: "detached" });
   await page.getByRole("heading", { name: "repeated" }).waitFor();

@@ -181,6 +181,7 @@ internal sealed record FeedJobName(string Namespace, string ID);
 /// <param name="Starting">Allocations that have been placed and do not run yet.</param>
 /// <param name="Queued">Allocations that have not been placed.</param>
 /// <param name="Failed">Allocations that failed or were lost.</param>
+/// <param name="Lost">Those of them that were lost with their node.</param>
 /// <param name="NodePool">The node pool.</param>
 /// <param name="Missing">The number of allocations that should run and do not.</param>
 /// <param name="WaitsFor">Why the job does not run as it should: one reason for each task group, or one for its deployment.</param>
@@ -195,6 +196,7 @@ internal sealed record FeedJob(
     long Starting,
     long Queued,
     long Failed,
+    long Lost,
     string NodePool,
     long Missing,
     IReadOnlyList<string> WaitsFor);

@@ -90,6 +90,7 @@ internal sealed class JobFeed
             groups.Sum(group => group.Starting),
             groups.Sum(group => group.Queued),
             groups.Sum(group => group.Failed + group.Lost),
+            groups.Sum(group => group.Lost),
             job.NodePool,
             CountMissing(state, job, summary),
             waitsFor);

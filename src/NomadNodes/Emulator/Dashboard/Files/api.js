@@ -1,6 +1,6 @@
 // @ts-check
 // Requests to the server, for the cluster that the page's address selects: by ?cluster=suite-1, its host name or its port.
-import { listText, plural } from "./text.js";
+import { listText, plural, withTypedDurations } from "./text.js";
 import { aclHeader, askForToken, tokenHeaderOf, tokenHeaders } from "./tokens.js";
 
 export const requestedCluster = new URLSearchParams(location.search).get("cluster");
@@ -66,7 +66,7 @@ export async function readForAction(path) {
 /** The control API lists errors in JSON; Nomad's own errors are plain text. @param {string} text */
 function messageOf(text) {
   try {
-    return withoutRepetitions(JSON.parse(text).Errors).join(" ");
+    return withTypedDurations(withoutRepetitions(JSON.parse(text).Errors).join(" "));
   } catch {
     return text.trim();
   }

@@ -18,6 +18,7 @@ export function ask(title, fields, submit, run) {
   const form = /** @type {HTMLFormElement} */ (dialog.querySelector("form"));
   const button = /** @type {HTMLButtonElement} */ (dialog.querySelector(".primary"));
   const bar = /** @type {HTMLElement} */ (dialog.querySelector("progress.wait"));
+  const alert = /** @type {Element} */ (dialog.querySelector("[role=alert]"));
   const valuesOf = () => /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
   /** @type {any} */
   let result = null;
@@ -48,7 +49,6 @@ export function ask(title, fields, submit, run) {
     }
 
     event.preventDefault();
-    const alert = /** @type {Element} */ (dialog.querySelector("[role=alert]"));
     const showError = (/** @type {Event} */ action) => alert.textContent = withLabels(form, /** @type {CustomEvent} */ (action).detail.error);
     document.addEventListener("action", showError);
     alert.textContent = "";
@@ -59,6 +59,12 @@ export function ask(title, fields, submit, run) {
     if (result) dialog.close();
     else button.scrollIntoView({ block: "nearest" });
   });
+  const forgetDenial = () => {
+    alert.textContent = "";
+    button.focus();
+  };
+  document.addEventListener("token-stored", forgetDenial);
+  dialog.addEventListener("close", () => document.removeEventListener("token-stored", forgetDenial));
   return new Promise(done => dialog.addEventListener("close", () => done(result), { once: true }));
 }
 
@@ -82,7 +88,10 @@ export const confirm = async (title, text, submit, run) => Boolean(await ask(tit
 
 /** Shows content until the user closes it. @param {string} title @param {unknown} content */
 export function show(title, content) {
-  open(title, html`${content}<footer><button class="primary" autofocus>Close</button></footer>`).className = "wide";
+  const dialog = open(title, html`${content}<footer><button class="primary" autofocus>Close</button></footer>`);
+  dialog.className = "wide";
+  // The focus on the button has scrolled a long text to its end.
+  dialog.scrollTop = 0;
 }
 
 /** @param {string} title @param {unknown} content */

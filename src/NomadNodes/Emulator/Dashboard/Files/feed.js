@@ -8,7 +8,7 @@ import { byName, compareNames } from "./text.js";
 /** @typedef {{ID: string, Name: string, Moved: number, Remaining: number, Started: string, Deadline?: string, WaitsFor: string[], Replaced: number, Stuck: boolean, Forced: boolean}} Drain */
 /** @typedef {{Cpu: number, MemoryMB: number, DiskMB: number}} Resources */
 /** @typedef {{Name: string, Description: string, Meta?: Record<string, string>, SchedulerAlgorithm: string, MemoryOversubscriptionEnabled?: boolean, Capacity: Resources, Used: Resources}} Pool */
-/** @typedef {{Namespace: string, ID: string, Type: string, Status: string, Stop: boolean, Desired?: number, Running: number, Starting: number, Queued: number, Failed: number, NodePool: string, Missing: number, WaitsFor: string[]}} Job */
+/** @typedef {{Namespace: string, ID: string, Type: string, Status: string, Stop: boolean, Desired?: number, Running: number, Starting: number, Queued: number, Failed: number, Lost: number, NodePool: string, Missing: number, WaitsFor: string[]}} Job */
 /** @typedef {{Sequence: number, Time: string, ClusterTime: string, Method: string, Target: string, Status?: number, Duration?: number, Fault: string, Condition: string, Error: string}} Request */
 /** @typedef {{Mode: string, Scale: number, Now: string, Next?: string}} Clock */
 /** @typedef {{Name: string, Method?: string, Path?: string, Status?: number, Matched: number, Applied: number}} Fault */

@@ -50,7 +50,7 @@ const actions = {
   ineligible: { text: "Make ineligible", fits: node => node.State === "ready", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "ineligible" }] },
   eligible: { text: "Make eligible", fits: node => node.State === "ineligible", of: ({ ID }) => ["PUT", `/v1/node/${ID}/eligibility`, { Eligibility: "eligible" }] },
   down: { text: "Set down", fits: node => node.State !== "down", asks: confirmDown, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "down" }] },
-  ready: { text: "Set ready", fits: node => ["down", "initializing", "disconnected"].includes(node.State), of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "ready" }] },
+  ready: { text: "Set ready", fits: node => !node.Off && ["down", "initializing", "disconnected"].includes(node.State), of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/status`, { Status: "ready" }] },
   silent: { text: "Stop heartbeats", fits: node => !node.Silent, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/silence`, { Silent: true }] },
   heard: { text: "Resume heartbeats", fits: node => node.Silent, of: ({ ID }) => ["PUT", `/_emulator/node/${ID}/silence`, { Silent: false }] },
   remove: { text: "Remove…", fits: () => true, asks: confirmRemoval, of: ({ ID }) => ["DELETE", `/_emulator/node/${ID}`] },

@@ -17,6 +17,7 @@ import { compareNames, dateText, durationText, listText, nanoseconds, plural } f
 /** @typedef {{Since: string, MostDraining: number, Groups: Group[], Changes: Change[], Dropped: number}} Run */
 /** @typedef {{name: string, start: number, end: number, outcome: string}} Span A drain, with times in milliseconds. */
 
+const newHistory = "A reset, or a new process of the server, begins a new history.";
 const mostRows = 30;
 const entriesAtOnce = 100;
 const mostNames = 5;
@@ -74,7 +75,7 @@ customElements.define("nn-history", class extends HTMLElement {
     const run = this.#run;
     if (!run || this.hidden) return;
     const entries = entriesOf(run.Changes).reverse();
-    const peak = run.MostDraining === 0 ? "No node drained." : `At most ${plural(run.MostDraining, "node")} drained at once.`;
+    const peak = run.MostDraining === 0 ? `No node drained. ${newHistory}` : `At most ${plural(run.MostDraining, "node")} drained at once.`;
     render(this, html`
       <div class="toolbar"><h2>Since ${dateText(new Date(run.Since))} UTC</h2>
         <span class="hint">${peak}</span></div>
@@ -121,7 +122,7 @@ function entry(changes) {
 function spansOf({ Since, Changes }) {
   /** @type {Span[]} */
   const spans = [];
-  /** The last drain of each node since the last restore or restart. @type {Map<string, Span>} */
+  /** The last drain of each node since the last restore. @type {Map<string, Span>} */
   const latest = new Map();
   /** @param {string} id @param {string} name @param {number} start @returns {Span} */
   const begin = (id, name, start) => {
@@ -137,7 +138,7 @@ function spansOf({ Since, Changes }) {
   let stateSince = Date.parse(Since);
   for (const { ID, Name, Kind, Change, EndedBy = "", Time } of Changes) {
     const time = Date.parse(Time);
-    if (Kind === "cluster") {
+    if (Kind === "cluster" && Change === "restored") {
       for (const span of latest.values()) end(span, time, Change);
       latest.clear();
       stateSince = time;

@@ -63,9 +63,18 @@ export function durationText(seconds) {
   return parts.slice(0, 2).join(" ");
 }
 
+/** What the user has typed for each duration that was sent. @type {Map<string, string>} */
+const typedDurations = new Map();
+
 /** A duration as this page writes it, such as 1d 2h or 20 ms, in the form that the server reads. @param {string} text */
-export const goDuration = text =>
-  text.replace(/\s*([a-z]+)\s*/g, "$1").replace(/(\d+(?:\.\d+)?)d/g, (_, days) => `${Number(days) * 24}h`);
+export function goDuration(text) {
+  const duration = text.replace(/\s*([a-z]+)\s*/g, "$1").replace(/(\d+(?:\.\d+)?)d/g, (_, days) => `${Number(days) * 24}h`);
+  typedDurations.set(duration, text);
+  return duration;
+}
+
+/** An error of the server quotes a duration as it was sent. @param {string} error @returns {string} */
+export const withTypedDurations = error => error.replace(/(?<=')[\w.]+(?=')/g, quoted => typedDurations.get(quoted) ?? quoted);
 
 /** Nanoseconds of a duration such as 1h30m; null if it is not valid. @param {string} text */
 export function nanoseconds(text) {
