@@ -49,7 +49,7 @@ done
 (cd "$scratch" && dotnet new xunit --xunit-version v3 -o DrainTests --no-restore --debug:ephemeral-hive >/dev/null)
 example docs/first-test.md "Create the project" | grep xUnit1051 | (cd "$scratch/DrainTests" && bash)
 reference_package "$scratch/DrainTests/DrainTests.csproj" NomadNodes.Testing
-python3 build/save-examples.py "$scratch/DrainTests" docs/{testing,time,inject-faults,checks,clutter}.md
+python3 build/save-examples.py "$scratch/DrainTests" docs/{testing,dotnet-time,inject-faults,dotnet-checks,clutter}.md
 
 # The guide for ASP.NET Core, with the package that it offers in place of the clone's project.
 mkdir "$scratch/aspnet"

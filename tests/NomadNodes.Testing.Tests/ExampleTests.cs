@@ -18,7 +18,6 @@ public sealed partial class ExampleTests
     [Theory]
     [InlineData("README.md")]
     [InlineData("docs/acls.md")]
-    [InlineData("docs/add-and-fail-nodes.md")]
     [InlineData("docs/node-pools.md")]
     [InlineData("docs/testing.md", "Host the server with WebApplicationFactory")]
     [InlineData("docs/testing.md", "Run a host")]
@@ -179,18 +178,6 @@ public sealed partial class ExampleTests
         await nomad.Jobs.RunAsync("report", count: 2, j => j.InPool("batch"));
 
         Assert.Equal(2, (await nomad.Pools.NodesAsync("batch")).Count);
-    }
-
-    [Fact]
-    public async Task ExampleOfFailingNodes_Runs()
-    {
-        await using var nomad = await NomadServer.StartAsync(o => o.Clock = ClockMode.Manual);
-        var node = await nomad.Nodes.AddAsync(n => n.Named("web-1"));
-
-        await nomad.Nodes.SilenceAsync(node.ID);
-        await nomad.Clock.AdvanceAsync(TimeSpan.FromSeconds(30));
-
-        Assert.Equal("down", (await nomad.Nodes.GetAsync(node.ID)).Status);
     }
 
     [Fact]

@@ -1,6 +1,12 @@
 #!/bin/sh
 # Stands in for a cloud: runs a hook at the address of a node, and terminates the machine if the hook succeeds.
 # usage: retire.sh NODE-NAME COMMAND...
+#
+# A hook cannot use a node's address if it always calls 127.0.0.1:4646. With TLS, the same is true of curl, which ignores
+# NOMAD_TLS_SERVER_NAME. Run such a hook on the server's own node:
+# 1. Give exec the options --Client:Enabled true --Http:Port 4646.
+# 2. Let your command register a job for that node first. The node starts empty, because it joins after the seed's jobs are placed.
+# 3. Pass nomadnodes as NODE-NAME.
 set -eu
 refuse() { echo "The stand-in for the cloud $1" >&2; exit 1; }
 

@@ -40,6 +40,7 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
             .Any(task => task["Lifecycle"] is null && task["Config"].Text("run_for").Length == 0);
 
     /// <summary>Gets whether the rollout of the job's version is in progress or has failed. Both limit what the scheduler does.</summary>
+    /// <remarks>In the copy, all its allocations count as the newest version, and the next evaluation brings them to the count.</remarks>
     public bool IsInRollout =>
         LiveAllocations.Any(alloc => !IsOfThisVersion(alloc.CreateIndex, alloc.JobVersion))
         || _lastDeployment.Status is not ("" or DeploymentStatus.Successful or DeploymentStatus.Cancelled);
@@ -54,6 +55,7 @@ internal sealed class RemoteJob(JsonObject job, SeedRecord record, bool hasQueue
     public bool HasLiveAllocations => LiveAllocations.Any();
 
     /// <summary>Gets whether the job has unknown allocations, and the copy has no evaluation that lets them expire.</summary>
+    /// <remarks>"Evaluate": true would, but it also places a system job on further nodes, and retries its failed allocations.</remarks>
     public bool KeepsUnknownWork => !IsWaiting && LiveAllocations.Any(alloc => alloc.ClientStatus == AllocClientStatus.Unknown);
 
     /// <summary>Gets whether work is queued, awaits its reschedule, or is about to move.</summary>

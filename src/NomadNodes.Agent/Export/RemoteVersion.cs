@@ -4,6 +4,7 @@ using NomadNodes.Model;
 namespace NomadNodes.Cli.Export;
 
 /// <summary>Describes the version of the exported cluster, which a seed does not contain.</summary>
+/// <remarks>Nomad 1.9 stores other defaults, so on its copy an unchanged job file creates a version, and can repeat batch work.</remarks>
 internal static class RemoteVersion
 {
     private const string NotEmulated = " NomadNodes does not emulate this version.";

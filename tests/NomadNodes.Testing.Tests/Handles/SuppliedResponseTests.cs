@@ -6,7 +6,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Testing.Tests.Handles;
 
-/// <summary>Runs the rules of docs/inject-faults.md for unimplemented calls, and the test of a lost lock in docs/rare-cases.md.</summary>
+/// <summary>Runs the rules of docs/inject-faults.md for unimplemented calls, and its test of a lost lock.</summary>
 public sealed class SuppliedResponseTests
 {
     private const string Drains = "/v1/node/*/drain";

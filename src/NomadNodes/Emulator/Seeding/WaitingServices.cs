@@ -9,6 +9,11 @@ namespace NomadNodes.Emulator.Seeding;
 /// Finds the services whose saved allocations await a replacement. An export learns that from evaluations and summaries, which saved
 /// output lacks. A group that is merely below its count does not wait, because the rest can run on nodes that were not saved.
 /// </summary>
+/// <remarks>
+/// The job's "Evaluate" corrects what saved allocations do not show. Without it, the seed can place work again if the job was stopped
+/// after its allocations had ended, or if a replacement had to wait and runs on a node that was not saved. It never loses unknown work
+/// that is batch or already replaced. It does not place work that has never run, has failed in a rollout that continues, or is batch.
+/// </remarks>
 internal static class WaitingServices
 {
     /// <param name="requests">The allocations of a seed, each with its job.</param>

@@ -19,7 +19,6 @@ public sealed class LongDrainTests
     [ToolsTheory("pytest")]
     [InlineData("test_maintenance.py", "maintenance.py", "+ 1800", "The node still drains.")]
     [InlineData("test_reaper.py", "test_reaper.py", "at_most=600", "TimeoutError")]
-    [InlineData("test_recycler.py", "test_recycler.py", "at_most=600", "TimeoutError")]
     public Task Python_Survives(string test, string fileOfLimit, string limit, string timeout)
     {
         const string Service = """nomad.run_job("web", 2)""";

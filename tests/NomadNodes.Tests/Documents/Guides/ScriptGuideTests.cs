@@ -4,7 +4,7 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Saves the files of docs/test-a-script.md and docs/sweep-reference.md, and runs their commands.</summary>
+/// <summary>Saves the files of docs/test-a-script.md and docs/script-reference.md, and runs their commands.</summary>
 [Trait("Level", "Landing")]
 public sealed class ScriptGuideTests : IDisposable
 {
@@ -94,7 +94,7 @@ public sealed class ScriptGuideTests : IDisposable
     internal static List<GuideRun> ReadRuns()
     {
         var guide = Guide.RunsOf("test-a-script.md");
-        return [.. guide, .. Guide.RunsOf("sweep-reference.md", guide[^1].Files)];
+        return [.. guide, .. Guide.RunsOf("script-reference.md", guide[^1].Files)];
     }
 
     private static GuideRun WithoutSweep(GuideRun run) => run with

@@ -4,11 +4,12 @@ using NomadNodes.Tests.Support;
 
 namespace NomadNodes.Tests.Documents.Guides;
 
-/// <summary>Starts the program with the seeds of docs/seed-a-cluster.md.</summary>
+/// <summary>Starts the program with the seeds of docs/seed-a-cluster.md and docs/copy-a-cluster.md.</summary>
 [Trait("Level", "Landing")]
 public sealed class SeedPageTests : IDisposable
 {
     private static readonly CommandPage Page = CommandPage.Named("docs/seed-a-cluster.md");
+    private static readonly CommandPage ExportPage = CommandPage.Named("docs/copy-a-cluster.md");
 
     private readonly Terminal _terminal = new();
 
@@ -44,10 +45,10 @@ public sealed class SeedPageTests : IDisposable
         using var client = original.CreateClient();
         using var added = await client.PutAsJsonAsync("/_emulator/nodes", new { Name = "not-in-the-demo" });
         added.EnsureSuccessStatusCode();
-        var export = Page.BlockWith("nomadnodes export").Text;
+        var export = ExportPage.BlockWith("nomadnodes export").Text;
 
         await _terminal.RunAsync(export.Replace("nomad.example:4646", original.Address.Authority, StringComparison.Ordinal));
-        using var copy = await _terminal.StartAsync(Page.BlockWith("./seed.json").Text);
+        using var copy = await _terminal.StartAsync(ExportPage.BlockWith("./seed.json").Text);
 
         Assert.Equal(await ListAsync(original.Address, "/v1/nodes"), await ListAsync(copy.Address, "/v1/nodes"));
         Assert.Contains("webapp", await ListAsync(copy.Address, "/v1/jobs"));

@@ -107,7 +107,7 @@ public sealed class ExportHabitsTests : ServerTest
     [Fact]
     public async Task TokenWithTheDocumentedPolicy_ExportsEverything()
     {
-        var rules = CodeBlock.AllOf("docs/seed-a-cluster.md", "hcl").Single().Text;
+        var rules = CodeBlock.AllOf("docs/copy-a-cluster.md", "hcl").Single().Text;
         await Server.SendOkAsync("POST", "/_emulator/reset", """{"Acl": true}""");
         await Server.SendOkAsync("PUT", "/_emulator/state", $$$"""
             {

@@ -92,6 +92,7 @@ internal static class JsonRoots
     }
 
     // The parser's index is as large as the text, and the shared pool of arrays would keep it. So the document is not disposed.
+    // This depends on how JsonDocument rents that index. If .NET changes it, a large state needs a fifth more memory (JsonRootsTests).
     private static JsonElement ParseRoot(ReadOnlyMemory<byte> text)
     {
         var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
