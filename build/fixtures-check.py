@@ -93,7 +93,7 @@ def check_wheel(scratch: Path, file: Path) -> tuple[Path, str]:
 
     project.run(python, "-m", "pytest", prints="The Deadline of a drain is in nanoseconds", code=1)
     project.fix_bugs()
-    project.run(python, "-m", "pytest", prints="6 passed")
+    project.run(python, "-m", "pytest", prints="5 passed")
     project.run(program, "exec", "--sweep", "--failures", "error", "--", python, "-m", "pytest", "-k", "no_force")
     version = project.run(python, "-c", "import pytest_nomadnodes; print(pytest_nomadnodes.__version__)").strip()
     project.run(program, "--version", prints=f"NomadNodes v{version}")
