@@ -32,6 +32,7 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
     private Task _running = Task.CompletedTask;
     private int _isStopped;
     private bool _isLeaderless;
+    private long _awaitedWrites;
 
     /// <param name="components">The components in the order in which they run.</param>
     public SimulationLoop(
@@ -206,6 +207,11 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
         var cancellation = CancellationToken.None;
         try
         {
+            if (time.StandsStill)
+            {
+                await WaitForOutsideWritesAsync();
+            }
+
             (var step, cancellation) = await _gate.EnterStepAsync(_stopping.Token);
             using var entered = step;
             if (time.Epoch != _clock.Epoch)
@@ -216,9 +222,9 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
 
             RunCallbacks();
             var snapshot = _store.Current;
-            if (time.StandsStill && time.Now != _clock.GetUtcNow())
+            if (time.StandsStill && (!_clock.StandsStill || time.Now != _clock.GetUtcNow()))
             {
-                // An advance has moved the clock. The snapshot can have later writes, whose delays must not count from the round's time.
+                // The clock was started or advanced. The snapshot can have later writes, whose delays must not count from the round's time.
                 return true;
             }
 
@@ -265,6 +271,19 @@ internal sealed partial class SimulationLoop : ICommitObserver, IAsyncDisposable
             LogFailed(_log, error, runner.Component.Name);
             runner.Pause(error);
             return false;
+        }
+    }
+
+    // A write that changes an agent wakes the loop before its commit. The first components would miss that commit, and later ones would
+    // act before them, so the same calls would not give the same history.
+    private async ValueTask WaitForOutsideWritesAsync()
+    {
+        var writes = _store.OutsideWrites;
+        if (writes != _awaitedWrites)
+        {
+            _awaitedWrites = writes;
+            // A write that fails is its caller's to report.
+            await _store.WaitForWritesAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

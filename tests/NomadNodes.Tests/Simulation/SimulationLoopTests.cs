@@ -44,6 +44,36 @@ public sealed class SimulationLoopTests
     }
 
     [Fact]
+    public async Task Components_DoNotDecideDuringAWriteFromOutside_IfTheClockStandsStill()
+    {
+        var inside = new TaskCompletionSource();
+        var goOn = new TaskCompletionSource();
+        var seen = new List<int>();
+        var first = new ScriptedComponent(async _ =>
+        {
+            inside.TrySetResult();
+            await goOn.Task;
+            return StepResult.Idle;
+        });
+        await using var bench = await StartAsync(first, new ScriptedComponent(context =>
+        {
+            seen.Add(context.Snapshot.Nodes.Count);
+            return ValueTask.FromResult(StepResult.Idle);
+        }));
+        await inside.Task.WaitAsync(Timeouts.Long);
+        var held = bench.Storage.HoldAsync();
+        var write = bench.Store.PutAsync(1);
+        await held;
+
+        goOn.SetResult();
+        bench.Storage.Release();
+
+        await write;
+        await bench.SettleAsync();
+        Assert.Equal([1], seen.Distinct());
+    }
+
+    [Fact]
     public async Task Settling_WaitsForWhatAPartWrote_AndForWhatThatLeadsTo()
     {
         NodeRegistrar? registrar = null;
